@@ -106,8 +106,8 @@ func (s *apiServer) list(ctx context.Context) error {
 	return nil
 }
 
-func (s *apiServer) compact(ctx context.Context, revision int64) error {
-	_, err := s.client.Compact(ctx, revision)
+func (s *apiServer) compact(ctx context.Context, revision int64, options ...etcd.CompactOption) error {
+	_, err := s.client.Compact(ctx, revision, options...)
 	return err
 }
 

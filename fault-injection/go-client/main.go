@@ -1,7 +1,6 @@
 // The load of a large Kubernetes cluster through etcd's client for Go, which `binnacle bench --go-client` runs.
 // It prints one line for each request and watch event: KIND MICROSECONDS SUCCEEDED. A latency counts from the time
-// at which its request was due. An update that is due between two lists has a second line, of the kind "calm" before
-// the first compaction and "upkeep" after it.
+// at which its request was due. An update that is due between two lists has a second line, of the kind "between".
 package main
 
 import (
@@ -10,11 +9,15 @@ import (
 	"flag"
 	"fmt"
 	"log"
+	"maps"
 	"os"
+	"slices"
 	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
+
+	etcd "go.etcd.io/etcd/client/v3"
 )
 
 var (
@@ -26,8 +29,8 @@ var (
 	rate            = flag.Int("rate", 200, "updates a second, and as many reads")
 	duration        = flag.Duration("duration", 90*time.Second, "duration of the load")
 	listInterval    = flag.Duration("list", 15*time.Second, "time between two lists")
-	compactInterval = flag.Duration("compact", time.Minute, "time between two compactions")
-	keptCount       = flag.Int64("keep", 0, "revisions that a compaction keeps; 0 for those since the previous one")
+	compacts        = flag.Bool("compact", false, "compact the whole history when the load begins")
+	supersededCount = flag.Int("supersede", 0, "records that the fill leaves to the next compaction")
 	isCached        = flag.Bool("cached", false, "read as with ConsistentGetFromCache, and watch without previous values")
 	fills           = flag.Bool("fill", false, "write all objects first")
 )
@@ -35,6 +38,8 @@ var (
 const (
 	// So many that the fill is not slower with delayed syncs.
 	fillWriterCount = 300
+	// Below etcd's limit of 128 operations.
+	putsPerTransaction = 100
 	// For the fill, and for the requests that are pending at the end of the load.
 	extraTime = 10 * time.Minute
 )
@@ -74,27 +79,52 @@ func fill(ctx context.Context, servers []*apiServer) {
 		})
 	}
 	writers.Wait()
+	// A member that has run for a while has compacted before.
+	supersede(ctx, servers, *supersededCount/10)
+	current, err := servers[0].client.Get(ctx, folder)
+	require("reading the revision", err)
+	require("the first compaction", servers[0].compact(ctx, current.Header.Revision, etcd.WithCompactPhysical()))
+	supersede(ctx, servers, *supersededCount)
+}
+
+// supersede writes random objects, with many in each transaction to save time.
+func supersede(ctx context.Context, servers []*apiServer, count int) {
+	var writers sync.WaitGroup
+	for _, server := range servers {
+		writers.Go(func() {
+			for range count / len(servers) / putsPerTransaction {
+				puts := map[string]etcd.Op{} // a transaction may name a key only once
+				for len(puts) < min(putsPerTransaction, *objectCount) {
+					key := randomKey()
+					puts[key] = etcd.OpPut(key, newValue(0))
+				}
+				_, err := server.client.Txn(ctx).Then(slices.Collect(maps.Values(puts))...).Commit()
+				require("the fill", err)
+			}
+		})
+	}
+	writers.Wait()
 }
 
 func load(ctx context.Context, servers []*apiServer) {
 	var requests sync.WaitGroup
 	var runningLists atomic.Int32
-	phase := "calm"
 	interval := time.Second / time.Duration(*rate)
 	stepsPerList := max(1, int(*listInterval/interval))
-	stepsPerCompaction := max(1, int(*compactInterval/interval))
-	compacted, nextCompaction := int64(0), servers[0].watched.current()
-	firstRevision, lastCompaction := nextCompaction, new(sync.WaitGroup)
+	if *compacts {
+		revision := servers[0].watched.current()
+		requests.Go(func() { require("the compaction", servers[0].compact(ctx, revision)) })
+	}
 	first := now()
 	for step := range int(*duration / interval) {
 		due, server := first+time.Duration(step)*interval, servers[step%len(servers)]
 		time.Sleep(due - now())
-		isBetweenLists, phaseOfUpdate := runningLists.Load() == 0, phase
+		isBetweenLists := runningLists.Load() == 0
 		requests.Go(func() {
 			err := server.update(ctx, due)
 			record("updates", due, err)
 			if isBetweenLists {
-				record(phaseOfUpdate, due, err)
+				record("between", due, err)
 			}
 		})
 		requests.Go(func() { record("reads", due, server.read(ctx)) })
@@ -105,27 +135,8 @@ func load(ctx context.Context, servers []*apiServer) {
 				record("lists", due, servers[step/stepsPerList%len(servers)].list(ctx))
 			})
 		}
-		// As in Kubernetes, a compaction keeps the revisions since the previous one.
-		if step > 0 && step%stepsPerCompaction == 0 {
-			if *keptCount > 0 {
-				nextCompaction = firstRevision + int64(step) - *keptCount
-			}
-			if revision := nextCompaction; revision > compacted {
-				phase = "upkeep"
-				previous := lastCompaction
-				lastCompaction = new(sync.WaitGroup)
-				lastCompaction.Go(func() {
-					previous.Wait()
-					require("the wait for a revision", server.watched.await(ctx, revision))
-					require("a compaction", server.compact(ctx, revision))
-					record("compactions", due, nil)
-				})
-			}
-			compacted, nextCompaction = nextCompaction, servers[0].watched.current()
-		}
 	}
 	requests.Wait()
-	lastCompaction.Wait()
 }
 
 func main() {

@@ -75,7 +75,7 @@ final class Bench {
     private void take(Turn turn) throws IOException, InterruptedException {
         Experiment first = turn.experiments().get(0);
         try (BenchCluster cluster = BenchCluster.start(
-                turn.system(),
+                MemoryLock.appliesTo(first) ? turn.system().withLockedMemory() : turn.system(),
                 first.memberCount() == 1 ? 1 : plan.memberCount(),
                 first.usesTls() && plan.store() == null,
                 Objects.requireNonNullElse(first.delays(), delays),
@@ -119,7 +119,8 @@ final class Bench {
                     cluster.leader().clientAddress(), request, 20, new LoadDriver.LoadModel(5, 0), 0, WARM_UP_NS));
         }
         for (Experiment experiment : experiments) {
-            if (!experiment.cases().stream().allMatch(each -> each.operation().matches("put|range|idle"))) {
+            // It is one long operation; the other experiments warm up by themselves.
+            if (experiment.cases().stream().anyMatch(each -> each.operation().equals("leases"))) {
                 run(experiment, cluster, new CaseRecorder(cluster, plan, 0, this::nowNs));
             }
         }

@@ -33,6 +33,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -390,12 +391,12 @@ public final class BenchCommand extends Subcommand {
                                 .toList(),
                         String.join(" ", benchSystem.command())))
                 .toList();
-        return new RunEnvironment(
-                systems,
-                "processes",
-                List.of(),
-                BenchEnvironment.commandLine("bench"),
-                BenchEnvironment.environment(checkout, delays()));
+        Map<String, String> properties = BenchEnvironment.environment(checkout, delays());
+        benchSystems.stream()
+                .filter(system -> system.name().equals("etcd"))
+                .forEach(etcdSystem -> properties.put(
+                        "etcd's database", etcdSystem.lockFlags().isEmpty() ? "may be evicted" : "locked in memory"));
+        return new RunEnvironment(systems, "processes", List.of(), BenchEnvironment.commandLine("bench"), properties);
     }
 
     private static List<BenchComparison> comparisons(
@@ -418,6 +419,8 @@ public final class BenchCommand extends Subcommand {
                                 Metric.CPU_US_PER_REQUEST,
                                 Metric.ANONYMOUS_MIB,
                                 Metric.OTHER_CORES,
+                                Metric.MAJOR_FAULTS,
+                                Metric.WARM_UP_MS,
                                 Metric.DISK_MIB,
                                 Metric.ADDED_ROUND_TRIP_US,
                                 Metric.ADDED_SYNC_US,

@@ -18,26 +18,38 @@ import org.jspecify.annotations.Nullable;
  * @param version as printed by the system
  * @param command everything before the flags of the member
  * @param store starts the members in place of the command; null for a system that takes etcd's flags
+ * @param lockFlags keep its database in memory; empty if it has no such flag, or the machine does not allow that
  */
 record BenchSystem(
         String name,
         String version,
         List<String> command,
-        @Nullable StoreFile store) {
+        @Nullable StoreFile store,
+        List<String> lockFlags) {
     /** The path in Debian's package. */
     static final Path DEBIAN_ETCD = Path.of("/usr/bin/etcd");
 
     BenchSystem {
         command = List.copyOf(command);
+        lockFlags = List.copyOf(lockFlags);
     }
 
     BenchSystem(String name, String version, List<String> command) {
-        this(name, version, command, null);
+        this(name, version, command, null, List.of());
     }
 
     static BenchSystem of(StoreFile store) {
         return new BenchSystem(
-                store.name(), store.version(), List.of(store.start().text()), store);
+                store.name(), store.version(), List.of(store.start().text()), store, List.of());
+    }
+
+    BenchSystem withLockedMemory() {
+        return new BenchSystem(
+                name,
+                version,
+                Stream.concat(command.stream(), lockFlags.stream()).toList(),
+                store,
+                List.of());
     }
 
     boolean hasWholeApi() {
@@ -63,7 +75,12 @@ record BenchSystem(
             throw new IOException(binary + " cannot be executed: name an etcd binary with --etcd FILE (Debian: apt-get "
                     + "install etcd-server), or measure Binnacle alone with --alone");
         }
-        return new BenchSystem("etcd", readVersion(binary.toString(), "--version"), List.of(binary.toString()));
+        List<String> lockFlags = MemoryLock.isAllowed()
+                ? MemoryLock.flagIn(Shell.script(Shell.quote(binary.toString()) + " --help 2>&1 || true")).stream()
+                        .toList()
+                : List.of();
+        return new BenchSystem(
+                "etcd", readVersion(binary.toString(), "--version"), List.of(binary.toString()), null, lockFlags);
     }
 
     private static String readVersion(String... command) throws IOException {

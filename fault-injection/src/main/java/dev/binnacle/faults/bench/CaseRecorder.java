@@ -24,6 +24,9 @@ final class CaseRecorder {
     private final List<Measurement> measurements = new ArrayList<>();
     private final List<LatencyHistogram> histograms = new ArrayList<>();
 
+    /** What is known of the conditions of the last load, which hold for all cases that it has measured. */
+    private final Map<Metric, Double> conditions = new EnumMap<>(Metric.class);
+
     @FunctionalInterface
     interface Load {
         LoadResult run(long warmUpNs, long measureNs) throws IOException, InterruptedException;
@@ -58,6 +61,23 @@ final class CaseRecorder {
         return histograms;
     }
 
+    /** Runs {@code load} in windows of {@code windowNs} until the members are warm. */
+    void warmUp(long windowNs, Load load) throws IOException, InterruptedException {
+        long fromNs = runTimeNs.getAsLong();
+        WarmUp.untilLevel(() -> {
+            long beforeNs = ResourceUsage.of(cluster.pids()).cpuNs();
+            long requestCount = load.run(0, windowNs).totalOk();
+            return (double) (ResourceUsage.of(cluster.pids()).cpuNs() - beforeNs) / Math.max(1, requestCount);
+        });
+        conditions.put(Metric.WARM_UP_MS, (runTimeNs.getAsLong() - fromNs) / 1e6);
+    }
+
+    /** As {@link #recordLoad}, after a warm-up with the same load. */
+    void recordWarmLoad(BenchCase benchCase, int payloadBytes, Load load) throws IOException, InterruptedException {
+        warmUp(measureNs(), load);
+        recordLoad(benchCase, payloadBytes, load);
+    }
+
     /**
      * Records throughput, percentiles and the members' use of resources.
      *
@@ -74,6 +94,7 @@ final class CaseRecorder {
         ResourceUsage after = ResourceUsage.of(cluster.pids());
         TimeInterval interval = new TimeInterval(fromNs, runTimeNs.getAsLong());
 
+        conditions.put(Metric.MAJOR_FAULTS, (double) Math.max(0, after.majorFaultCount() - before.majorFaultCount()));
         Map<Metric, Double> metrics = requestMetrics(result);
         double cpuNs = (double) after.cpuNs() - before.cpuNs();
         if (result.totalOk() > 0) {
@@ -93,7 +114,7 @@ final class CaseRecorder {
         add(benchCase, interval, result, metrics);
     }
 
-    /** Records only throughput and percentiles, for a load during which the processes of the members change. */
+    /** Records only throughput and percentiles, for a part of the last load, or for one that restarts members. */
     void recordRequests(BenchCase benchCase, LoadResult result) {
         long nowNs = runTimeNs.getAsLong();
         add(benchCase, new TimeInterval(nowNs - result.measuredNs(), nowNs), result, requestMetrics(result));
@@ -105,8 +126,8 @@ final class CaseRecorder {
         add(benchCase, interval.fromNs(), metrics);
     }
 
-    private static Map<Metric, Double> requestMetrics(LoadResult result) {
-        Map<Metric, Double> metrics = new EnumMap<>(Metric.class);
+    private Map<Metric, Double> requestMetrics(LoadResult result) {
+        Map<Metric, Double> metrics = new EnumMap<>(conditions);
         Histogram latencies = result.latenciesUs();
         metrics.put(Metric.PER_SECOND, result.perSecond());
         metrics.put(Metric.P50_US, (double) latencies.getValueAtPercentile(50));

@@ -27,8 +27,8 @@ record GoClient(Path program, String prefix, boolean readsFromCache) {
     private static final List<String> KINDS = List.of("updates", "reads", "events", "lists");
 
     /**
-     * Updates between the lists before the first compaction; the same during frequent compactions; and all updates
-     * during those. A list delays updates more than upkeep does, and would hide it.
+     * Updates between the lists without a compaction; the same with one; and all updates with one. A list delays
+     * updates more than upkeep does, and would hide it.
      */
     private static final List<String> UPKEEP_KINDS = List.of("calm", "upkeep", "compacting");
 
@@ -41,34 +41,29 @@ record GoClient(Path program, String prefix, boolean readsFromCache) {
     private static final long LIST_INTERVAL_NS = TimeUnit.SECONDS.toNanos(15);
     private static final Delays THREE_ZONES = new Delays(2, 3);
     private static final Delays SLOW_DISK = new Delays(0, 20);
-    private static final int COMPACTION_COUNT = 10;
 
-    /** A short warm-up has a higher rate, because a JVM compiles a method after a number of calls. */
-    private static final long WARM_UP_UPDATE_COUNT = 6_000;
+    /** What five minutes of this load supersede, which is the time between two compactions of Kubernetes. */
+    private static final int COMPACTED_COUNT = 60_000;
 
-    private static final int WARM_UP_RATE_MAX = 3 * UPDATES_PER_SECOND;
+    /** In measurements of {@code --seconds}; by default 45 s and 90 s. */
+    private static final int WARM_UP_FACTOR = 15;
 
-    /** In measurements of {@code --seconds}; by default 30 s, a minute and 90 s. */
-    private static final int WARM_UP_FACTOR = 10;
-
-    private static final int COMPACTION_INTERVAL_FACTOR = 20;
     private static final int DURATION_FACTOR = 30;
 
     /** @param delays of the command line, which replace the three usual settings */
     static Stream<Experiment> experiments(Path program, Delays delays) {
-        GoClient plain = new GoClient(program, "go-", false);
         List<Experiment> experiments = new ArrayList<>();
-        experiments.add(plain.experiment(delays, UPKEEP_KINDS));
-        experiments.add(new GoClient(program, "go-cached-", true).experiment(delays, List.of()));
+        experiments.add(new GoClient(program, "go-", false).experiment(delays));
+        experiments.add(new GoClient(program, "go-cached-", true).experiment(delays));
         if (delays.equals(Delays.NONE)) {
-            experiments.add(new GoClient(program, "go-zones-", false).experiment(THREE_ZONES, List.of()));
-            experiments.add(new GoClient(program, "go-slow-disk-", false).experiment(SLOW_DISK, List.of()));
+            experiments.add(new GoClient(program, "go-zones-", false).experiment(THREE_ZONES));
+            experiments.add(new GoClient(program, "go-slow-disk-", false).experiment(SLOW_DISK));
         }
         return experiments.stream();
     }
 
-    private Experiment experiment(Delays delays, List<String> furtherKinds) {
-        List<BenchCase> cases = Stream.concat(KINDS.stream(), furtherKinds.stream())
+    private Experiment experiment(Delays delays) {
+        List<BenchCase> cases = Stream.concat(KINDS.stream(), UPKEEP_KINDS.stream())
                 .map(this::caseOf)
                 .toList();
         return new Experiment(cases, BenchPlan.MEMBER_COUNT, true, delays, this::measure);
@@ -84,45 +79,35 @@ record GoClient(Path program, String prefix, boolean readsFromCache) {
     }
 
     private void measure(BenchCluster cluster, CaseRecorder recorder) throws IOException, InterruptedException {
-        long unitNs = recorder.measureNs();
-        long durationNs = DURATION_FACTOR * unitNs;
-        fillAndWarmUp(cluster, WARM_UP_FACTOR * unitNs);
-        List<String> lines = new ArrayList<>();
-        recorder.recordLoad(caseOf("updates"), VALUE_BYTES, (warmUpNs, ns) -> {
-            lines.addAll(run(cluster, durationNs, UPDATES_PER_SECOND, COMPACTION_INTERVAL_FACTOR * unitNs));
-            return resultOf(lines, "updates", durationNs);
-        });
-        for (String kind : KINDS.subList(1, KINDS.size())) {
+        long durationNs = DURATION_FACTOR * recorder.measureNs();
+        boolean compacts = Stream.of("upkeep", "compacting").map(this::caseOf).anyMatch(recorder::isSelected);
+        run(cluster, 0, "-fill", "-supersede=" + (compacts ? COMPACTED_COUNT : 0));
+        recorder.warmUp(
+                WARM_UP_FACTOR * recorder.measureNs(), (warmUpNs, ns) -> resultOf(run(cluster, ns), "updates", ns));
+        List<String> lines = record(cluster, recorder, "updates", durationNs);
+        for (String kind : List.of("reads", "events", "lists")) {
             recorder.recordRequests(caseOf(kind), resultOf(lines, kind, durationNs));
         }
-        if (UPKEEP_KINDS.stream().map(this::caseOf).anyMatch(recorder::isSelected)) {
-            recorder.recordRequests(caseOf("calm"), resultOf(lines, "calm", durationNs));
-            measureUpkeep(cluster, recorder, durationNs);
+        recorder.recordRequests(caseOf("calm"), resultOf(lines, "between", durationNs));
+        if (compacts) {
+            lines = record(cluster, recorder, "compacting", durationNs, "-compact");
+            recorder.recordRequests(caseOf("upkeep"), resultOf(lines, "between", durationNs));
         }
     }
 
-    private void fillAndWarmUp(BenchCluster cluster, long durationNs) throws IOException, InterruptedException {
-        long rate = Math.min(WARM_UP_RATE_MAX, TimeUnit.SECONDS.toNanos(WARM_UP_UPDATE_COUNT) / durationNs);
-        run(cluster, durationNs, Math.max(UPDATES_PER_SECOND, rate), 2 * durationNs, "-fill");
-    }
-
-    /** The compactions keep the revisions that a running list needs. */
-    private void measureUpkeep(BenchCluster cluster, CaseRecorder recorder, long durationNs)
+    /** Records the updates of one load, and returns all its samples. */
+    private List<String> record(
+            BenchCluster cluster, CaseRecorder recorder, String kind, long durationNs, String... flags)
             throws IOException, InterruptedException {
-        long keptCount = 1 + TimeUnit.NANOSECONDS.toSeconds(UPDATES_PER_SECOND * durationNs / 2);
-        List<String> lines =
-                run(cluster, durationNs, UPDATES_PER_SECOND, durationNs / (COMPACTION_COUNT + 1), "-keep=" + keptCount);
-        long compactionCount = resultOf(lines, "compactions", durationNs).ok();
-        if (compactionCount < COMPACTION_COUNT) {
-            throw new IOException(
-                    "only " + compactionCount + " of " + COMPACTION_COUNT + " compactions took place; raise --seconds");
-        }
-        recorder.recordRequests(caseOf("upkeep"), resultOf(lines, "upkeep", durationNs));
-        recorder.recordRequests(caseOf("compacting"), resultOf(lines, "updates", durationNs));
+        List<String> lines = new ArrayList<>();
+        recorder.recordLoad(caseOf(kind), VALUE_BYTES, (warmUpNs, ns) -> {
+            lines.addAll(run(cluster, durationNs, flags));
+            return resultOf(lines, "updates", durationNs);
+        });
+        return lines;
     }
 
-    private List<String> run(
-            BenchCluster cluster, long durationNs, long rate, long compactionIntervalNs, String... flags)
+    private List<String> run(BenchCluster cluster, long durationNs, String... flags)
             throws IOException, InterruptedException {
         SharedCertificate tls =
                 Objects.requireNonNull(cluster.members().get(0).address().tls());
@@ -138,10 +123,9 @@ record GoClient(Path program, String prefix, boolean readsFromCache) {
                 "-key=" + tls.key(),
                 "-objects=" + OBJECT_COUNT,
                 "-bytes=" + VALUE_BYTES,
-                "-rate=" + rate,
+                "-rate=" + UPDATES_PER_SECOND,
                 "-duration=" + durationNs + "ns",
                 "-list=" + Math.min(LIST_INTERVAL_NS, durationNs) + "ns",
-                "-compact=" + compactionIntervalNs + "ns",
                 "-cached=" + readsFromCache));
         command.addAll(List.of(flags));
         Process process = new ProcessBuilder(command)

@@ -74,13 +74,12 @@ final class KubernetesTraffic {
             recorder.recordLoad(first, VALUE_BYTES, (warmUpNs, ns) -> full.run(0, FIRST_DURATION_FACTOR * ns));
             recorder.recordLoad(second, VALUE_BYTES, full);
             if (recorder.isSelected(warm)) {
-                full.run(0, PERIOD_DURATION_FACTOR * recorder.measureNs());
+                recorder.warmUp(SHORT_DURATION_FACTOR * recorder.measureNs(), full);
                 recorder.recordLoad(warm, VALUE_BYTES, (warmUpNs, ns) -> full.run(0, SHORT_DURATION_FACTOR * ns));
             }
             if (recorder.isSelected(calm)) {
                 CaseRecorder.Load paced = traffic.paced();
-                // The first run lets the members finish the work that the full load has left.
-                paced.run(0, recorder.measureNs());
+                recorder.warmUp(recorder.measureNs(), paced);
                 recorder.recordLoad(calm, VALUE_BYTES, (warmUpNs, ns) -> paced.run(0, FIRST_DURATION_FACTOR * ns));
             }
         });

@@ -116,7 +116,7 @@ final class LargeCluster {
                         long durationNs = DURATION_FACTOR * unitNs;
                         load.fill();
                         load.watch();
-                        load.run(unitNs, COMPACTION_INTERVAL_FACTOR * unitNs);
+                        recorder.warmUp(COMPACTION_INTERVAL_FACTOR * unitNs, (warmUpNs, ns) -> load.run(unitNs, ns));
                         recorder.recordLoad(updates, VALUE_BYTES, (warmUpNs, ns) -> load.run(unitNs, durationNs));
                         recorder.recordRequests(reads, load.period.reads.result(durationNs));
                         recorder.recordRequests(events, load.period.events.result(durationNs));

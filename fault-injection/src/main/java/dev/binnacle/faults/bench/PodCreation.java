@@ -14,9 +14,6 @@ final class PodCreation {
     /** In measurements of {@code --seconds}; by default 15 s each. */
     private static final int DURATION_FACTOR = 5;
 
-    /** The load goes on for this long between the two cases. */
-    private static final int WARM_UP_FACTOR = 20;
-
     private static final String POD = """
             {"apiVersion": "v1", "kind": "Pod",
              "metadata": {"generateName": "web-NUMBER-", "labels": {"app": "web", "tier": "front"}},
@@ -41,7 +38,7 @@ final class PodCreation {
                 load.run(0, DURATION_FACTOR * recorder.measureNs()); // not measured
                 recorder.recordLoad(pods, 0, (warmUpNs, ns) -> load.run(0, DURATION_FACTOR * ns));
                 if (recorder.isSelected(warm)) {
-                    load.run(0, WARM_UP_FACTOR * recorder.measureNs());
+                    recorder.warmUp(DURATION_FACTOR * recorder.measureNs(), load);
                     recorder.recordLoad(warm, 0, (warmUpNs, ns) -> load.run(0, DURATION_FACTOR * ns));
                 }
             }

@@ -47,8 +47,8 @@ final class RequestExperiments {
         return new Experiment(
                 List.of(benchCase),
                 Experiment.WARM_CLUSTER,
-                (cluster, recorder) ->
-                        recorder.recordLoad(benchCase, request.payloadBytes(), load(cluster.leader(), request, kind)));
+                (cluster, recorder) -> recorder.recordWarmLoad(
+                        benchCase, request.payloadBytes(), load(cluster.leader(), request, kind)));
     }
 
     static CaseRecorder.Load load(BenchMember member, PreparedRequest request, BenchCase.LoadKind kind) {
@@ -89,7 +89,7 @@ final class RequestExperiments {
         return new Experiment(List.of(benchCase), Experiment.WARM_CLUSTER, (cluster, recorder) -> {
             KVGrpc.KVStub keys = KVGrpc.newStub(cluster.leader().channel());
             ByteString value = BenchRequests.value(valueBytes);
-            recorder.recordLoad(
+            recorder.recordWarmLoad(
                     benchCase,
                     valueBytes,
                     ClientLoad.timed(
@@ -108,7 +108,7 @@ final class RequestExperiments {
         return new Experiment(List.of(benchCase), Experiment.WARM_CLUSTER, (cluster, recorder) -> {
             KVGrpc.KVStub keys = KVGrpc.newStub(cluster.leader().channel());
             ByteString value = BenchRequests.value(BenchPlan.VALUE_BYTES);
-            recorder.recordLoad(benchCase, 0, ClientLoad.timed(CLIENT_COUNT, (client, number) -> {
+            recorder.recordWarmLoad(benchCase, 0, ClientLoad.timed(CLIENT_COUNT, (client, number) -> {
                 String key = "stm" + number % STM_KEY_COUNT;
                 return ClientLoad.call(keys::range, BenchRequests.get(key))
                         .thenCompose(read -> ClientLoad.call(
@@ -140,7 +140,7 @@ final class RequestExperiments {
                             response -> pending.get(client).complete(response),
                             failure -> pending.get(client).completeExceptionally(failure))))
                     .toList();
-            recorder.recordLoad(benchCase, 0, ClientLoad.timed(CLIENT_COUNT, (client, number) -> {
+            recorder.recordWarmLoad(benchCase, 0, ClientLoad.timed(CLIENT_COUNT, (client, number) -> {
                 CompletableFuture<LeaseKeepAliveResponse> response = new CompletableFuture<>();
                 pending.set(client, response);
                 streams.get(client).onNext(request);

@@ -12,9 +12,11 @@ import java.util.Collection;
  * @param rssBytes resident memory
  * @param anonymousBytesMax resident memory without mapped files, of the process that has the most
  * @param writtenBytes bytes sent to the storage layer
+ * @param majorFaultCount page faults that had to wait for the disk
  * @param machineCpuNs processor time of all processes on the machine
  */
-record ResourceUsage(long cpuNs, long rssBytes, long anonymousBytesMax, long writtenBytes, long machineCpuNs) {
+record ResourceUsage(
+        long cpuNs, long rssBytes, long anonymousBytesMax, long writtenBytes, long majorFaultCount, long machineCpuNs) {
     /** The unit of processor times in /proc (USER_HZ is 100 on Linux). */
     private static final long TICK_NS = 10_000_000L;
 
@@ -24,15 +26,18 @@ record ResourceUsage(long cpuNs, long rssBytes, long anonymousBytesMax, long wri
     private static final int OWN_TIMES_FIELD = 14;
 
     private static final int CHILDREN_TIMES_FIELD = 16;
+    private static final int MAJOR_FAULTS_FIELD = 12;
 
     static ResourceUsage of(Collection<Long> pids) throws IOException {
         long cpuNs = 0;
         long rssBytes = 0;
         long anonymousBytesMax = 0;
         long writtenBytes = 0;
+        long majorFaultCount = 0;
         for (long pid : pids) {
             Path process = Path.of("/proc", Long.toString(pid));
             cpuNs += cpuNs(process, OWN_TIMES_FIELD);
+            majorFaultCount += statField(statOf(process), MAJOR_FAULTS_FIELD);
             // The second field has the resident pages, and the third those of them that belong to files.
             String[] pages = Files.readString(process.resolve("statm")).split(" ", -1);
             long residentBytes = Long.parseLong(pages[1]) * PAGE_BYTES;
@@ -43,7 +48,7 @@ record ResourceUsage(long cpuNs, long rssBytes, long anonymousBytesMax, long wri
                     .mapToLong(line -> Long.parseLong(line.substring("write_bytes: ".length())))
                     .sum();
         }
-        return new ResourceUsage(cpuNs, rssBytes, anonymousBytesMax, writtenBytes, machineCpuTimeNs());
+        return new ResourceUsage(cpuNs, rssBytes, anonymousBytesMax, writtenBytes, majorFaultCount, machineCpuTimeNs());
     }
 
     /** The processor time of this process and of its children that have ended, such as a program that sent a load. */
@@ -53,10 +58,18 @@ record ResourceUsage(long cpuNs, long rssBytes, long anonymousBytesMax, long wri
     }
 
     private static long cpuNs(Path process, int field) throws IOException {
-        // The fields after the command name, which may contain spaces, start with the third one.
+        String[] stat = statOf(process);
+        return (statField(stat, field) + statField(stat, field + 1)) * TICK_NS;
+    }
+
+    /** The fields after the command name, which may contain spaces. They start with the third one. */
+    private static String[] statOf(Path process) throws IOException {
         String stat = Files.readString(process.resolve("stat"));
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-        return (Long.parseLong(fields[field - 3]) + Long.parseLong(fields[field - 2])) * TICK_NS;
+        return stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
+    }
+
+    private static long statField(String[] stat, int field) {
+        return Long.parseLong(stat[field - 3]);
     }
 
     double rssMiB() {

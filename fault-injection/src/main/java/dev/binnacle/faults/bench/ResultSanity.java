@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks that the measurements are conclusive: requests succeeded, and at most 1 % of them failed. */
+/** Checks that the measurements are conclusive: requests succeeded, at most 1 % of them failed, and most rounds of each case ran without many page faults. */
 final class ResultSanity {
     private static final double ERRORS_SHARE_MAX = 0.01;
 
@@ -25,7 +25,7 @@ final class ResultSanity {
                 .filter(each -> each.load() instanceof BenchCase.OpenLoop)
                 .map(BenchCase::name)
                 .collect(Collectors.toSet());
-        List<Evidence> invalidMeasurements = measurements.stream()
+        List<Evidence> failedLoads = measurements.stream()
                 .filter(each -> !isValid(each.metrics(), openLoopCases.contains(each.benchCase())))
                 .map(each -> new Evidence(
                         each.system() + ", " + each.benchCase() + ", round " + each.round() + ": "
@@ -34,6 +34,17 @@ final class ResultSanity {
                         each.interval().fromNs(),
                         null))
                 .toList();
+        List<Evidence> pagedLoads = measurements.stream()
+                .filter(Measurement::hasManyPageFaults)
+                .map(each -> new Evidence(
+                        each.system() + ", " + each.benchCase() + ", round " + each.round() + ": no result, because of "
+                                + formatMetric(each, Metric.MAJOR_FAULTS) + " major page faults",
+                        each.interval().fromNs(),
+                        null))
+                .toList();
+        List<Evidence> invalidMeasurements =
+                Stream.concat(failedLoads.stream(), pagedLoads.stream()).toList();
+        boolean isConclusive = failedLoads.isEmpty() && mostRoundsOfEachCaseCount(measurements);
         OptionalDouble otherCores = measurements.stream()
                 .flatMap(each -> Stream.ofNullable(each.metrics().get(Metric.OTHER_CORES)))
                 .mapToDouble(Double::doubleValue)
@@ -46,7 +57,7 @@ final class ResultSanity {
                 : " These cases do not measure the load of other processes.";
         return new ValidatorResult(
                         "load",
-                        invalidMeasurements.isEmpty() ? RunVerdict.VALID : RunVerdict.UNKNOWN,
+                        isConclusive ? RunVerdict.VALID : RunVerdict.UNKNOWN,
                         (invalidMeasurements.isEmpty()
                                         ? "Every case was measured."
                                         : invalidMeasurements.size() + " measurements are inconclusive.")
@@ -55,6 +66,16 @@ final class ResultSanity {
                         null,
                         invalidMeasurements)
                 .unlessNothingJudged(measurements.size(), "Nothing was measured.");
+    }
+
+    private static boolean mostRoundsOfEachCaseCount(List<Measurement> measurements) {
+        return measurements.stream()
+                .collect(Collectors.groupingBy(
+                        each -> List.of(each.system(), each.benchCase()),
+                        Collectors.summingInt(each -> each.hasManyPageFaults() ? -1 : 1)))
+                .values()
+                .stream()
+                .allMatch(lead -> lead > 0);
     }
 
     /** An open loop above the capacity of the system fails by delay; that is a valid result. */

@@ -112,7 +112,7 @@ final class SizeExperiments {
             await(received, count);
             CaseRecorder.Load puts =
                     RequestExperiments.load(leader, PreparedRequest.puts(BenchPlan.VALUE_BYTES), benchCase.load());
-            recorder.recordLoad(benchCase, 0, (warmUpNs, measureNs) -> {
+            recorder.recordWarmLoad(benchCase, 0, (warmUpNs, measureNs) -> {
                 LoadResult result = puts.run(warmUpNs, measureNs);
                 await(received, (int) (result.totalOk() * count / PreparedRequest.KEY_COUNT));
                 return result;

@@ -3,6 +3,7 @@ package dev.binnacle.faults.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.cli.Main;
+import dev.binnacle.reports.compare.MeasurementTable;
 import dev.binnacle.reports.run.BenchCase;
 import dev.binnacle.reports.run.Measurement;
 import dev.binnacle.reports.run.Metric;
@@ -71,6 +72,36 @@ class BenchCommandTest {
         assertThat(validator.verdict()).isEqualTo(RunVerdict.UNKNOWN);
         assertThat(validator.evidence().get(0).text())
                 .isEqualTo("etcd, put-1x1, round 1: 1000 ok per second, 50 failed");
+    }
+
+    private static Measurement withFaults(int round, double faultCount) {
+        return new Measurement(
+                "etcd",
+                "put-1x1",
+                round,
+                new TimeInterval(0, 30_000_000_000L),
+                Map.of(Metric.PER_SECOND, 100.0 * round, Metric.MAJOR_FAULTS, faultCount));
+    }
+
+    @Test
+    void a_round_with_many_page_faults_is_named_and_counts_for_no_figure() {
+        List<Measurement> rounds = List.of(withFaults(1, 95), withFaults(2, 45_000), withFaults(3, 1_500));
+
+        ValidatorResult validator = ResultSanity.check(rounds, CASES);
+
+        assertThat(validator.verdict()).isEqualTo(RunVerdict.VALID);
+        assertThat(validator.evidence())
+                .map(evidence -> evidence.text())
+                .containsExactly("etcd, put-1x1, round 2: no result, because of 45000 major page faults");
+        assertThat(new MeasurementTable(rounds).rounds("etcd", "put-1x1", Metric.PER_SECOND))
+                .containsExactly(100, 300);
+    }
+
+    @Test
+    void a_case_that_loses_half_of_its_rounds_to_page_faults_is_unknown() {
+        assertThat(ResultSanity.check(List.of(withFaults(1, 0), withFaults(2, 1_501)), CASES)
+                        .verdict())
+                .isEqualTo(RunVerdict.UNKNOWN);
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The measurements of a bench, selected by system, case and metric. */
+/** The measurements of a bench, selected by system, case and metric. Rounds with many page faults do not count. */
 public record MeasurementTable(List<Measurement> all) {
     /** Stands for 0, so that a round without any throughput counts as very costly, and two zeros as equal. */
     private static final double VALUE_MIN = 1e-3;
@@ -53,6 +53,7 @@ public record MeasurementTable(List<Measurement> all) {
         for (Measurement each : all) {
             Double value = each.metrics().get(metric);
             if (value != null
+                    && !each.hasManyPageFaults()
                     && each.system().equals(system)
                     && each.benchCase().equals(benchCase)) {
                 rounds.put(each.round(), value);

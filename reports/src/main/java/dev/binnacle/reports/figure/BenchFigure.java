@@ -11,7 +11,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Chosen metrics of Binnacle and etcd: a table of the medians, and a picture that also shows every round. */
@@ -58,11 +60,25 @@ final class BenchFigure {
                     row.isBehind() ? "**" + ratio + "**" : ratio,
                     Integer.toString(Math.min(row.binnacle().size(), row.etcd().size())))));
         }
+        table.append(noteOnPageFaults(runs, lines));
         if (picture == null) {
             return new Figure(table.toString(), Map.of(), List.of());
         }
         String markdown = table + "\n![The figures of the table as bars, with a dot for each round](" + picture + ")\n";
         return new Figure(markdown, Map.of(picture, draw(rows)), List.of());
+    }
+
+    private static String noteOnPageFaults(List<RunDirectory> runs, List<String> lines) {
+        List<String> cases = lines.stream()
+                .flatMap(line -> Stream.of(line.split("\\s+", 2)[0].split(",", -1)))
+                .toList();
+        String rounds = runs.stream()
+                .flatMap(run -> run.measurements().stream())
+                .filter(each -> each.hasManyPageFaults() && cases.contains(each.benchCase()))
+                .map(each -> "round " + each.round() + " of " + each.system())
+                .distinct()
+                .collect(Collectors.joining(", "));
+        return rounds.isEmpty() ? "" : "\nSome rows lack a round that had many major page faults: " + rounds + ".\n";
     }
 
     /** Returns one row for each case of the line. */

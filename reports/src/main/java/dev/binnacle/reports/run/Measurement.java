@@ -16,6 +16,12 @@ import java.util.Map;
  */
 public record Measurement(
         String system, String benchCase, int round, TimeInterval interval, Map<Metric, Double> metrics) {
+    /** A fault waits about a millisecond for the disk, so more would take a twentieth of the time. */
+    private static final int MAJOR_FAULTS_PER_SECOND_MAX = 50;
+
+    /** New code and new files cause some, however short the measurement is. */
+    private static final int MAJOR_FAULTS_TOLERATED = 500;
+
     public Measurement {
         metrics = Collections.unmodifiableMap(new EnumMap<>(metrics));
         metrics.forEach((metric, value) -> {
@@ -24,6 +30,12 @@ public record Measurement(
                         "\"" + metric + "\" is " + value + "; it must be finite and not negative");
             }
         });
+    }
+
+    /** Whether the members often waited for pages that the machine had evicted. Such a round is no result. */
+    public boolean hasManyPageFaults() {
+        return metrics.getOrDefault(Metric.MAJOR_FAULTS, 0.0)
+                > Math.max(MAJOR_FAULTS_TOLERATED, MAJOR_FAULTS_PER_SECOND_MAX * interval.seconds());
     }
 
     static Measurement read(JsonObjectReader fields) throws MalformedFileException {
