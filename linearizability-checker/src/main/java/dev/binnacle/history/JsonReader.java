@@ -229,12 +229,23 @@ public final class JsonReader {
                 advance();
                 bytes.writeBytes(EscapedText.unescape(current, this::nextByte));
             } else {
-                bytes.write(current);
+                copyRun(bytes);
             }
             advance();
         }
         advance();
         return TextCache.decode(bytes.toByteArray(), 0, bytes.size());
+    }
+
+    /** Copies the current byte of a string and the ordinary ones after it in the buffer. */
+    private void copyRun(ByteArrayOutputStream target) {
+        target.write(current);
+        int end = position;
+        while (current != '\n' && end < limit && buffer[end] != '"' && buffer[end] != '\\' && buffer[end] != '\n') {
+            end++;
+        }
+        target.write(buffer, position, end - position);
+        position = end;
     }
 
     private int nextByte() throws IOException {

@@ -207,7 +207,7 @@ public final class EdnReader {
             if (current == END) {
                 throw new IOException("the input ends in '#<'");
             }
-            text.write(current);
+            copyRun(text);
             advance();
         }
         advance();
@@ -298,6 +298,17 @@ public final class EdnReader {
         }
         advance();
         return TextCache.decode(text.toByteArray(), 0, text.size());
+    }
+
+    /** Copies the current byte of a string and the ordinary ones after it in the buffer. */
+    private void copyRun(ByteArrayOutputStream target) {
+        target.write(current);
+        int end = position;
+        while (current != '\n' && end < limit && buffer[end] != '"' && buffer[end] != '\\' && buffer[end] != '\n') {
+            end++;
+        }
+        target.write(buffer, position, end - position);
+        position = end;
     }
 
     private int nextDigit() throws IOException {
