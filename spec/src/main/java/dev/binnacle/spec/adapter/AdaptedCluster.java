@@ -10,12 +10,14 @@ import dev.binnacle.spec.page.RunRecorder;
 import dev.binnacle.spec.script.ClusterSettings;
 import dev.binnacle.spec.script.DrivenCluster;
 import dev.binnacle.spec.script.DrivenMember;
+import dev.binnacle.spec.script.Outcomes;
 import dev.binnacle.spec.script.ScriptedNetwork.Packet;
 import dev.binnacle.spec.script.Step;
 import dev.binnacle.spec.script.Step.Verb;
 import dev.binnacle.spec.trace.ForbiddenStep;
 import dev.binnacle.spec.trace.ObservedProperties;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -25,6 +27,18 @@ import java.util.stream.Stream;
 final class AdaptedCluster extends DrivenCluster {
     /** @param event the position of the recorded event that sent it */
     private record UnderWay(SentMessage message, int event) {}
+
+    /**
+     * @param line for the adapter
+     * @param traced the input in the words of a trace; empty if they follow from the answer
+     * @param deeds what the request itself means to the judges
+     * @param sendingEvent of the message that arrives, or {@link RunEvent#NONE}
+     */
+    private record Request(String line, String traced, List<Deed> deeds, int sendingEvent) {
+        Request(String line, String traced, Deed... deeds) {
+            this(line, traced, List.of(deeds), RunEvent.NONE);
+        }
+    }
 
     private final class Member implements DrivenMember {
         MemberStep state;
@@ -38,6 +52,13 @@ final class AdaptedCluster extends DrivenCluster {
         @Override
         public int number() {
             return state.member();
+        }
+
+        @Override
+        public Position position() {
+            int appliedIndex = properties.machines().appliedIndexOf(state);
+            return new Position(
+                    state.role(), state.term(), state.commitIndex(), state.log().lastIndex(), appliedIndex);
         }
 
         @Override
@@ -73,14 +94,16 @@ final class AdaptedCluster extends DrivenCluster {
     private final List<Member> members = new ArrayList<>();
     private final List<MemberStep> steps = new ArrayList<>();
     private final ObservedProperties properties = new ObservedProperties(AdaptedCluster::nameOf);
+    private final BitSet answeredReads = new BitSet();
     private String unsupported = "";
+    private int lineCount; // of the trace
 
     AdaptedCluster(AdaptedRaft adapter, ClusterSettings settings, RunRecorder recorder) {
         super(adapter, settings, recorder);
         this.adapter = adapter;
         IntStream.rangeClosed(1, settings.voterCount()).mapToObj(Member::new).forEach(members::add);
         try {
-            members.forEach(member -> ask(member, "start", "", "", RunEvent.NONE));
+            members.forEach(member -> start(member, "start", ""));
         } catch (InvariantViolation e) {
             throw adapter.failure("has no new cluster of followers: " + e.getMessage());
         }
@@ -108,15 +131,21 @@ final class AdaptedCluster extends DrivenCluster {
     @Override
     protected void perform(Step step, int count) {
         Member member = members.get(step.members().get(0) - 1);
+        int number = member.number();
+        String id = Integer.toString(count);
         switch (step.verb()) {
-            case TIMEOUT -> ask(member, "timeout", "", "tick", RunEvent.NONE);
-            case PROPOSE -> ask(member, "propose", " " + count, "propose 1", RunEvent.NONE);
-            case CRASH -> ask(member, "start", "", "", RunEvent.NONE);
-            case COMPACT -> ask(member, "compact", "", "", RunEvent.NONE);
+            case TIMEOUT -> run(member, new Request("timeout " + number, "tick"));
+            case PROPOSE ->
+                run(
+                        member,
+                        new Request("propose " + number + " " + id, "propose 1", new Deed.Propose(Answer.writeOf(id))));
+            case CRASH -> start(member, "start", "");
+            case INTERRUPT -> {} // it concerns the next step
+            case COMPACT -> run(member, new Request("compact " + number, "", new Deed.TakeSnapshot(0)));
             case READ -> {
-                member.newestReadId = Integer.toString(count);
+                member.newestReadId = id;
                 member.newestRead = "waiting";
-                ask(member, "read", " " + count, "read " + count, RunEvent.NONE);
+                run(member, new Request("read " + number + " " + id, "read " + id, new Deed.BeginRead(id)));
             }
             default -> throw new IllegalArgumentException(step + " is not a step of an adapter");
         }
@@ -125,45 +154,74 @@ final class AdaptedCluster extends DrivenCluster {
     @Override
     protected void deliver(Packet packet) {
         var sent = (UnderWay) packet.message();
-        ask(
+        SentMessage message = sent.message();
+        run(
                 members.get(packet.to() - 1),
-                "deliver",
-                " " + sent.message().id(),
-                "receive " + sent.message().traced(),
-                sent.event());
+                new Request(
+                        "deliver " + packet.to() + " " + message.id(),
+                        "receive " + message.traced(),
+                        List.of(new Deed.Receive(message.term(), message.deed())),
+                        sent.event()));
     }
 
-    /** @param input in the words of a trace; empty if they follow from the answer */
-    private void ask(Member member, String verb, String argument, String input, int sendingEvent) {
-        var answer = new Answer(member.state, members.size(), countOf(Verb.READ));
-        if (verb.equals("read")) {
-            answer.deeds.add(new Deed.BeginRead(member.newestReadId));
+    private void start(Member member, String verb, String argument) {
+        var request = new Request(verb + " " + member.number() + argument, "");
+        follow(member, request, ask(member, request), true, true);
+    }
+
+    /** A step of a running member, which may crash within it. */
+    private void run(Member member, Request request) {
+        Answer answer = ask(member, request);
+        int number = interruptionOf(member.number());
+        Optional<SentMessage> last = number == 0 ? Optional.empty() : answer.interrupt(number, member.state);
+        follow(member, request, answer, false, last.isEmpty());
+        if (last.isPresent()) {
+            recorder()
+                    .add(
+                            RunEvent.Kind.FAULT,
+                            member.number(),
+                            () -> "crashes right after it has sent that, and loses what it had not synced by then");
+            closeLinksTo(member.number());
+            start(member, "crash", " " + last.get().id());
         }
-        adapter.ask(verb + " " + member.number() + argument, answer);
+    }
+
+    private Answer ask(Member member, Request request) {
+        var answer = new Answer(member.state, members.size(), countOf(Verb.READ));
+        answer.deeds.addAll(request.deeds());
+        adapter.ask(request.line(), answer);
+        return answer;
+    }
+
+    private void follow(Member member, Request request, Answer answer, boolean isStart, boolean isComplete) {
         int event = recorder().events().size();
-        MemberStep step = answer.toStep(event, verb.equals("start"));
+        MemberStep step = answer.toStep(lineCount, isStart);
+        String input = wordsOf(request.traced(), step);
         if (!answer.failure.isEmpty()) {
             recorder()
                     .add(
                             RunEvent.Kind.CORE_FAILED,
                             step.member(),
-                            () -> StepLines.lineOf(wordsOf(input, step), step),
-                            sendingEvent);
+                            () -> StepLines.lineOf(input, step),
+                            request.sendingEvent());
             throw new InvariantViolation(
-                    "NoException", nameOf(step.member()) + " stops with " + AdaptedRaft.quoted(answer.failure));
+                    Outcomes.NO_EXCEPTION, nameOf(step.member()) + " stops with " + AdaptedRaft.quoted(answer.failure));
         }
         if (recorder().isOn()) {
             RunEvent.Kind kind = RunEvent.Kind.CORE;
-            for (String line : StepLines.of(wordsOf(input, step), member.state, step, answer.sent)) {
-                recorder().add(kind, step.member(), () -> line, sendingEvent);
+            for (String line : StepLines.of(input, member.state, step, answer.sent, isComplete)) {
+                recorder().add(kind, step.member(), () -> line, request.sendingEvent());
                 kind = RunEvent.Kind.CORE_CONTINUED;
+                lineCount++;
             }
         }
         answer.sent.forEach(
                 message -> network().send(new UnderWay(message, event), step.member(), message.to(), message.kind()));
         for (Deed deed : step.deeds()) {
-            if (deed instanceof Deed.AnswerRead read && read.id().equals(member.newestReadId)) {
-                member.newestRead = Integer.toString(read.index());
+            if (deed instanceof Deed.AnswerRead read) {
+                answeredReads.set(Integer.parseInt(read.id()));
+                member.newestRead =
+                        read.id().equals(member.newestReadId) ? Integer.toString(read.index()) : member.newestRead;
             }
         }
         unsupported = unsupported.isEmpty() ? answer.unsupported : unsupported;
@@ -183,7 +241,25 @@ final class AdaptedCluster extends DrivenCluster {
 
     @Override
     protected Optional<ForbiddenStep> forbiddenStep() {
-        return ForbiddenStep.firstIn(steps, members.size(), AdaptedCluster::nameOf);
+        List<ForbiddenStep> found = Stream.of(
+                        ForbiddenStep.firstIn(steps, members.size(), AdaptedCluster::nameOf),
+                        properties.machines().missingReplay())
+                .flatMap(Optional::stream)
+                .toList();
+        return found.stream()
+                .filter(step -> !adapter.accepts(step.rule()))
+                .findFirst()
+                .or(found.stream()::findFirst);
+    }
+
+    @Override
+    protected long indexOfWrite(int count) {
+        return properties.machines().indexOf(Answer.writeOf(Integer.toString(count)));
+    }
+
+    @Override
+    protected boolean hasAnswered(int count) {
+        return answeredReads.get(count);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.binnacle.spec.adapter;
 
+import dev.binnacle.spec.observed.Deed;
 import dev.binnacle.spec.page.RunRecorder;
 import dev.binnacle.spec.script.AdapterException;
 import dev.binnacle.spec.script.ClusterSettings;
@@ -14,13 +15,22 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** A Raft behind an adapter. One process holds all members of one cluster at a time. */
 public final class AdaptedRaft implements DrivenRaft, AutoCloseable {
-    static final List<String> DECLARATIONS = List.of("read", "compact", "no-repeats", "ordered", "odd-voters");
+    static final List<String> DECLARATIONS = List.of("read", "compact", "crash", "no-repeats", "ordered", "odd-voters");
 
     private static final Set<Verb> REQUIRED = EnumSet.of(
-            Verb.TIMEOUT, Verb.DELIVER, Verb.DROP, Verb.SETTLE, Verb.CLEAR, Verb.PROPOSE, Verb.CRASH, Verb.EXPECT);
+            Verb.TIMEOUT,
+            Verb.DELIVER,
+            Verb.DROP,
+            Verb.SETTLE,
+            Verb.CLEAR,
+            Verb.PROPOSE,
+            Verb.CRASH,
+            Verb.RECOVER,
+            Verb.EXPECT);
 
     /** The command may have to compile the adapter first. */
     private static final Duration START_MAX = Duration.ofSeconds(60);
@@ -29,22 +39,35 @@ public final class AdaptedRaft implements DrivenRaft, AutoCloseable {
     private static final int LINE_COUNT_MAX = 10_000;
     private static final int QUOTE_LENGTH_MAX = 200;
 
-    private final AdapterLines lines;
+    private final Supplier<AdapterLines> launcher;
+    private final AcceptedRules accepted;
     private final Set<String> declared = new HashSet<>();
     private final List<String> requests = new ArrayList<>();
+    private AdapterLines lines;
+    private boolean hasDied;
+    private boolean showsMachines;
+    private boolean showsVotes;
 
     /** Starts the shell command. */
     public AdaptedRaft(String command) {
-        this(new AdapterProcess(command));
+        this(() -> new AdapterProcess(command), AcceptedRules.NONE);
     }
 
-    AdaptedRaft(AdapterLines lines) {
-        this.lines = lines;
+    /** @param launcher is called again after a process has died */
+    AdaptedRaft(Supplier<AdapterLines> launcher, AcceptedRules accepted) {
+        this.launcher = launcher;
+        this.accepted = accepted;
+        this.lines = launcher.get();
     }
 
     @Override
     public DrivenCluster start(ClusterSettings settings, RunRecorder recorder) {
-        Duration waitMax = requests.isEmpty() ? START_MAX : ANSWER_MAX;
+        Duration waitMax = requests.isEmpty() || hasDied ? START_MAX : ANSWER_MAX;
+        if (hasDied) {
+            lines.close();
+            lines = launcher.get();
+            hasDied = false;
+        }
         requests.clear();
         ask(
                 "cluster voters=" + settings.voterCount() + " pre-vote=" + (settings.usesPreVote() ? "yes" : "no")
@@ -70,6 +93,7 @@ public final class AdaptedRaft implements DrivenRaft, AutoCloseable {
         return switch (verb) {
             case READ -> declared.contains("read");
             case COMPACT -> declared.contains("compact");
+            case INTERRUPT -> declared.contains("crash");
             case REPEAT -> !declared.contains("no-repeats") && !needsOrder();
             default -> REQUIRED.contains(verb);
         };
@@ -91,7 +115,41 @@ public final class AdaptedRaft implements DrivenRaft, AutoCloseable {
     }
 
     void ask(String request, Answer answer) {
-        ask(request, ANSWER_MAX, answer::read);
+        try {
+            ask(request, ANSWER_MAX, answer::read);
+        } catch (AdapterException e) {
+            // Its output may end within a line, so even an invalid one can be the sign of its death.
+            answer.failure = lines.death().orElseThrow(() -> e);
+            hasDied = true;
+        }
+        showsMachines |= answer.deeds.stream().anyMatch(Deed.Hold.class::isInstance);
+        showsVotes |= answer.hasVote();
+    }
+
+    @Override
+    public boolean accepts(String rule) {
+        return accepted.accepts(rule);
+    }
+
+    /** What the runs so far could not judge, because the adapter leaves out something that is optional. */
+    List<String> blindSpots() {
+        List<String> spots = new ArrayList<>();
+        if (!showsMachines) {
+            spots.add("what snapshots and restarts leave in a state machine (no line 'machine')");
+        }
+        if (!showsVotes) {
+            spots.add("the stored vote (it is always 0)");
+        }
+        if (!offers(Verb.INTERRUPT)) {
+            spots.add("crashes within a step (no word 'crash')");
+        }
+        if (!offers(Verb.COMPACT)) {
+            spots.add("compactions on request (no word 'compact')");
+        }
+        if (!offers(Verb.READ)) {
+            spots.add("reads (no word 'read')");
+        }
+        return spots;
     }
 
     /** @param reader gets the words of each line, and returns whether it was the last */

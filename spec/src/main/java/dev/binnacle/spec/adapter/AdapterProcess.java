@@ -19,9 +19,13 @@ final class AdapterProcess implements AdapterLines {
     private static final int REMARK_COUNT_MAX = 20;
     private static final long EXIT_MS_MAX = 2_000;
 
+    /** A search repeats a failed assertion hundreds of times. */
+    private static final String NO_CORE_FILES = "ulimit -c 0; ";
+
     private final Process process;
     private final Thread outputReader;
     private final Thread errorReader;
+    private final LastWords lastWords = new LastWords();
     private final Thread shutdownHook = new Thread(this::kill);
 
     /** An empty value is the end of the output. */
@@ -32,7 +36,7 @@ final class AdapterProcess implements AdapterLines {
     /** @param command for the shell */
     AdapterProcess(String command) {
         try {
-            this.process = new ProcessBuilder("sh", "-c", command).start();
+            this.process = new ProcessBuilder("sh", "-c", NO_CORE_FILES + command).start();
         } catch (IOException e) {
             throw new AdapterException("the adapter cannot be started: " + e.getMessage());
         }
@@ -63,6 +67,7 @@ final class AdapterProcess implements AdapterLines {
     private void readErrors() {
         InputStream errors = process.getErrorStream();
         for (Optional<String> line = nextLine(errors); line.isPresent(); line = nextLine(errors)) {
+            lastWords.add(line.get());
             while (!remarks.offer(line.get())) {
                 remarks.remove();
             }
@@ -87,6 +92,7 @@ final class AdapterProcess implements AdapterLines {
 
     @Override
     public void write(String line) {
+        lastWords.clear();
         try {
             process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
             process.getOutputStream().flush();
@@ -120,6 +126,11 @@ final class AdapterProcess implements AdapterLines {
             Thread.currentThread().interrupt();
         }
         return !process.isAlive();
+    }
+
+    @Override
+    public Optional<String> death() {
+        return hasEnded() ? lastWords.causeOf(process.exitValue()) : Optional.empty();
     }
 
     @Override

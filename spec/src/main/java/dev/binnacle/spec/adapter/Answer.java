@@ -8,12 +8,17 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The lines with which an adapter answers one step. */
 final class Answer {
-    static final List<String> LINES = List.of("send", "apply", "serve-read", "state", "failed", "unsupported");
+    static final List<String> LINES =
+            List.of("send", "apply", "serve-read", "machine", "state", "failed", "unsupported");
 
     private static final List<String> ROLES = List.of("follower", "pre-candidate", "candidate", "leader");
+    private static final Pattern QUOTED_NUMBER = Pattern.compile("b?['\"]?0*(\\d+)['\"]?");
 
     final List<SentMessage> sent = new ArrayList<>();
     final List<Deed> deeds = new ArrayList<>();
@@ -54,10 +59,13 @@ final class Answer {
         var fields = new Fields(words.subList(1, words.size()));
         switch (words.get(0)) {
             case "send" -> sent.add(SentMessage.read(fields, member, memberCount));
-            case "apply" -> deeds.add(new Deed.Apply(fields.number("INDEX"), "write " + fields.word("VALUE")));
+            case "apply" -> deeds.add(new Deed.Apply(fields.number("INDEX"), writeOf(fields.word("VALUE"))));
             case "serve-read" ->
                 deeds.add(new Deed.AnswerRead(
                         Integer.toString(fields.number("ID", 1, readCount)), fields.number("INDEX")));
+            case "machine" ->
+                deeds.add(
+                        new Deed.Hold(fields.all().stream().map(Answer::writeOf).toList()));
             case "state" -> readState(fields);
             case "failed" -> failure = fields.rest("TEXT");
             case "unsupported" -> unsupported = fields.rest("TEXT");
@@ -78,7 +86,39 @@ final class Answer {
         log = fields.entries("BASE");
         // Libraries go through their peers in the order of a hash table, which may differ between equal runs.
         sent.sort(Comparator.comparingInt(SentMessage::to));
-        sent.forEach(message -> deeds.add(message.deed()));
+    }
+
+    /** Some languages print bytes or texts with marks around them. */
+    static String writeOf(String value) {
+        Matcher number = QUOTED_NUMBER.matcher(value);
+        return "write " + (number.matches() ? number.group(1) : value);
+    }
+
+    /**
+     * Ends the step right after its message with this number, or after its last. Only the messages to the same member
+     * up to that one stay, because the order among the receivers is not the real one.
+     *
+     * @return that message; none if there is none, or if the state may rely on a write that follows the message
+     */
+    Optional<SentMessage> interrupt(int number, MemberStep before) {
+        if (sent.isEmpty() || endsRun()) {
+            return Optional.empty();
+        }
+        int count = Math.min(number, sent.size());
+        SentMessage last = sent.get(count - 1);
+        boolean showsCommit = last.deed() instanceof Deed.SendEntries request && request.commitIndex() >= commitIndex;
+        boolean hidesCommit = before.isLeader() && commitIndex > before.commitIndex() && !showsCommit;
+        boolean hidesSnapshot = toStep(0, false).restores(before.log()) && !(last.deed() instanceof Deed.Acknowledge);
+        if (hidesCommit || hidesSnapshot) {
+            return Optional.empty();
+        }
+        sent.subList(count, sent.size()).clear();
+        sent.removeIf(message -> message.to() != last.to());
+        return Optional.of(last);
+    }
+
+    boolean hasVote() {
+        return vote != 0;
     }
 
     boolean endsRun() {
@@ -86,7 +126,12 @@ final class Answer {
     }
 
     MemberStep toStep(int line, boolean isStart) {
-        List<Deed> done = unsupported.isEmpty() ? deeds : List.of(new Deed.Use(unsupported));
+        List<Deed> done = new ArrayList<>(deeds);
+        sent.forEach(message -> done.add(message.deed()));
+        if (!unsupported.isEmpty()) {
+            done.clear();
+            done.add(new Deed.Use(unsupported));
+        }
         return new MemberStep(line, member, isStart, role, term, vote, commitIndex, log, true, Integer.MAX_VALUE, done);
     }
 }

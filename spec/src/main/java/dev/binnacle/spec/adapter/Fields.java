@@ -1,6 +1,7 @@
 package dev.binnacle.spec.adapter;
 
 import dev.binnacle.spec.observed.LogTerms;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -62,6 +63,13 @@ final class Fields {
             log = log.plus(1, number("TERMS"));
         }
         return log;
+    }
+
+    /** The remaining words, of which there may be none. */
+    List<String> all() {
+        List<String> all = new ArrayList<>();
+        words.forEachRemaining(all::add);
+        return all;
     }
 
     String rest(String name) {

@@ -8,6 +8,7 @@ import dev.binnacle.spec.script.Finding;
 import dev.binnacle.spec.script.RunSearch;
 import dev.binnacle.spec.script.Script;
 import dev.binnacle.spec.script.ScriptRun;
+import dev.binnacle.spec.script.Stall;
 import dev.binnacle.spec.script.Step.Verb;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,6 +38,7 @@ public final class RaftCheck {
     private final boolean alwaysWritesPage;
     private final Consumer<String> console;
     private final CheckReport report;
+    private AcceptedRules accepted = AcceptedRules.NONE;
 
     /** @param pageFile of the first finding; the others get a number */
     public RaftCheck(String command, Path pageFile, boolean alwaysWritesPage, Consumer<String> console) {
@@ -45,6 +47,11 @@ public final class RaftCheck {
         this.alwaysWritesPage = alwaysWritesPage;
         this.console = console;
         this.report = new CheckReport(console);
+    }
+
+    /** These rules fail no check unless they lead to harm. */
+    public void accept(AcceptedRules rules) {
+        accepted = rules;
     }
 
     public CheckReport ofSeeds(LongStream seeds) throws IOException {
@@ -57,6 +64,9 @@ public final class RaftCheck {
             boolean isInvalid = !run.hasFailed() && !run.impossibleStep().isEmpty();
             List<String> lines = isInvalid ? new ArrayList<>() : run.sentences();
             run.impossibleStep().lines().forEach(lines::add);
+            if (!accepted.names().isEmpty()) {
+                lines.add("Accepted: " + String.join(", ", accepted.names()) + ".");
+            }
             if (alwaysWritesPage || run.hasFailed()) {
                 Files.writeString(pageFile, run.page().html());
                 lines.add("page: " + pageFile);
@@ -71,7 +81,7 @@ public final class RaftCheck {
             runs.play(DrivenRaft.CORE);
             return report;
         }
-        var raft = new AdaptedRaft(command);
+        var raft = new AdaptedRaft(() -> new AdapterProcess(command), accepted);
         try (raft) {
             runs.play(raft);
         } catch (AdapterException e) {
@@ -101,14 +111,15 @@ public final class RaftCheck {
             }
         }
         search.finish();
-        String extent = runCount + " runs of up to " + RunSearch.STEPS_PER_RUN + " steps, with " + search.counts();
-        List<Finding> findings = search.findings();
-        for (int i = 0; i < findings.size(); i++) {
-            add(findings.get(i), runCount, i == 0 ? pageFile : besidePage("-" + (i + 1) + ".html"));
+        if (raft.offers(Verb.COMPACT)) {
+            search.situations().lines().forEach(line -> console.accept("  " + line));
         }
-        if (!findings.isEmpty()) {
+        int pageCount = addFindings(search, runCount);
+        String extent = runCount + " runs of up to " + RunSearch.STEPS_PER_RUN + " steps and a recovery, with "
+                + search.counts();
+        if (pageCount > 0) {
             console.accept("\n" + (report.exitCode() == ExitCodes.FAILURE ? "FAILED: " : "UNDECIDED: ") + extent + "; "
-                    + search.variationCount() + " further runs looked for harm");
+                    + search.variationCount() + " further runs looked for harm" + reservations(raft));
             return report;
         }
         if (alwaysWritesPage) {
@@ -116,15 +127,53 @@ public final class RaftCheck {
             console.accept("page of the last run: " + pageFile);
         }
         String missing = missingEvents(raft, search.counts());
+        String verdict = missing.isEmpty()
+                ? "PASSED: " + extent + reservations(raft)
+                : "UNDECIDED: no rule is broken, but there were no " + missing + ": " + extent + reservations(raft)
+                        + ". --page shows a run.";
         report.add(
                 "Raft's rules and properties",
                 missing.isEmpty() ? ExitCodes.SUCCESS : ExitCodes.UNDECIDED,
-                List.of(
-                        missing.isEmpty()
-                                ? "PASSED: " + extent
-                                : "UNDECIDED: no rule is broken, but there were no " + missing + ": " + extent
-                                        + ". --page shows a run."));
+                List.of(verdict));
         return report;
+    }
+
+    private String reservations(DrivenRaft raft) {
+        List<String> spots = raft instanceof AdaptedRaft adapted ? adapted.blindSpots() : List.of();
+        return (accepted.names().isEmpty() ? "" : ". Accepted: " + String.join(", ", accepted.names()))
+                + (spots.isEmpty() ? "" : ". Not judged: " + String.join("; ", spots));
+    }
+
+    /** Returns the number of pages. */
+    private int addFindings(RunSearch search, long runCount) throws IOException {
+        int pageCount = 0;
+        for (Finding finding : search.findings()) {
+            String share = " (first in " + finding.runCount() + " of " + runCount + " random runs)";
+            if (finding.verdict() != Finding.Verdict.HARM && accepted.accepts(finding.rule())) {
+                addAccepted(finding, share);
+            } else if (finding.verdict() != Finding.Verdict.STUCK || !neverWorks(finding, search.counts())) {
+                add(finding, share, pageCount++ == 0 ? pageFile : besidePage("-" + pageCount + ".html"));
+            }
+        }
+        return pageCount;
+    }
+
+    /** What works in no run is more likely missing in the adapter than in the Raft. Such a check is undecided. */
+    private static boolean neverWorks(Finding stall, RunCounts counts) {
+        return counts.of(RunCounts.Event.APPLIED_ENTRIES) == 0
+                || (counts.of(RunCounts.Event.READS) == 0
+                        && Stream.of(Stall.Symptom.NO_ANSWER, Stall.Symptom.NO_REPETITION)
+                                .anyMatch(symptom -> symptom.words().equals(stall.rule())));
+    }
+
+    private void addAccepted(Finding finding, String share) {
+        String name = AcceptedRules.nameOf(finding.rule()).orElseThrow();
+        String limit = finding.verdict() == Finding.Verdict.UNDECIDED
+                ? "The progress of these runs is not judged."
+                : "No harm was found. The rest of such a run is judged by Raft's properties"
+                        + " and by progress, but not by the model.";
+        report.add(
+                finding.rule(), ExitCodes.SUCCESS, List.of("ACCEPTED, " + name + ": " + finding.rule() + share, limit));
     }
 
     private static String missingEvents(DrivenRaft raft, RunCounts counts) {
@@ -136,19 +185,27 @@ public final class RaftCheck {
                 .collect(Collectors.joining(", no "));
     }
 
-    private void add(Finding finding, long runCount, Path page) throws IOException {
+    private void add(Finding finding, String share, Path page) throws IOException {
         String verdict = switch (finding.verdict()) {
             case HARM -> "HARM: ";
+            case STUCK -> "STUCK: ";
             case RULE_BROKEN -> "RULE BROKEN, no harm found: ";
             case NOT_MODELLED -> "NOT MODELLED: ";
+            case UNDECIDED -> "UNDECIDED: ";
         };
         List<String> lines = new ArrayList<>();
-        lines.add(verdict + finding.rule() + " (first in " + finding.runCount() + " of " + runCount + " random runs)");
+        lines.add(verdict + finding.rule() + share);
         lines.addAll(finding.shortestRun().report(page, " --raft " + ScriptRun.forShell(command)));
+        finding.otherExceptions().forEach(exception -> lines.add("Another run with this step ends with " + exception));
+        if (finding.verdict() != Finding.Verdict.HARM) {
+            AcceptedRules.nameOf(finding.rule())
+                    .ifPresent(name -> lines.add("If you know that this is safe in your Raft: --accept " + name));
+        } else if (accepted.accepts(finding.rule())) {
+            lines.add("This rule is accepted, but its harm cannot be.");
+        }
         console.accept("");
-        report.add(
-                finding.rule(),
-                finding.verdict() == Finding.Verdict.NOT_MODELLED ? ExitCodes.UNDECIDED : ExitCodes.FAILURE,
-                lines);
+        boolean isUndecided =
+                finding.verdict() == Finding.Verdict.NOT_MODELLED || finding.verdict() == Finding.Verdict.UNDECIDED;
+        report.add(finding.rule(), isUndecided ? ExitCodes.UNDECIDED : ExitCodes.FAILURE, lines);
     }
 }

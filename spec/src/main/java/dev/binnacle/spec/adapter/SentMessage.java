@@ -12,7 +12,7 @@ import java.util.function.BiFunction;
  * @param kind as a script names it
  * @param traced its words in a trace
  */
-record SentMessage(String id, int to, String kind, Deed deed, String traced) {
+record SentMessage(String id, int to, int term, String kind, Deed deed, String traced) {
     static final List<String> KINDS = List.of(
             "vote-request",
             "vote-reply",
@@ -34,7 +34,7 @@ record SentMessage(String id, int to, String kind, Deed deed, String traced) {
         boolean isPreVote = kind.startsWith("pre-");
         String header = " " + term + " " + from + " " + to + " ";
         BiFunction<Deed, String, SentMessage> message =
-                (deed, traced) -> new SentMessage(id, to, kind, isPreVote ? OTHER : deed, traced);
+                (deed, traced) -> new SentMessage(id, to, term, kind, isPreVote ? OTHER : deed, traced);
         return switch (kind) {
             case "vote-request", "pre-vote-request" -> {
                 var request = new Deed.RequestVote(term, fields.number("LAST-INDEX"), fields.number("LAST-TERM"));

@@ -28,7 +28,9 @@ final class StepLines {
                 + voters;
     }
 
-    static List<String> of(String input, MemberStep before, MemberStep step, List<SentMessage> sent) {
+    /** @param isComplete false if the member crashes within the step, so that its writes may not be on disk */
+    static List<String> of(
+            String input, MemberStep before, MemberStep step, List<SentMessage> sent, boolean isComplete) {
         LogTerms log = step.log();
         List<String> parts = new ArrayList<>(List.of(input));
         if (!step.isStart() && log.baseIndex() > before.log().baseIndex()) {
@@ -46,7 +48,7 @@ final class StepLines {
         addResults(step, outputs);
         parts.replaceAll(part -> lineOf(part, before));
         parts.add(lineOf(outputs.toString(), step));
-        if (!step.isStart() || !sent.isEmpty()) {
+        if (isComplete && (!step.isStart() || !sent.isEmpty())) {
             parts.add(lineOf("persisted 1", step));
         }
         return parts;

@@ -33,6 +33,11 @@ public record MemberStep(
         return role == RoleName.LEADER;
     }
 
+    /** Whether the running member has deleted entries, other than for a snapshot. */
+    boolean truncates(LogTerms before) {
+        return !isStart && !restores(before) && before.firstMissingIn(log) <= before.lastIndex();
+    }
+
     /** Whether a snapshot has replaced the log that the member had before. */
     public boolean restores(LogTerms before) {
         return log.baseIndex() > before.baseIndex() && log.firstMissingIn(before) == log.baseIndex();

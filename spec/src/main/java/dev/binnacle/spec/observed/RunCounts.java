@@ -42,13 +42,10 @@ public final class RunCounts {
     }
 
     private void add(MemberStep before, MemberStep step) {
-        boolean restores = step.restores(before.log());
-        boolean losesEntries =
-                before.log().firstMissingIn(step.log()) <= before.log().lastIndex();
         addIf(Event.ELECTIONS, step.isLeader() && !before.isLeader());
         addIf(Event.CRASHES, step.isStart());
-        addIf(Event.RESTORED_SNAPSHOTS, restores);
-        addIf(Event.TRUNCATIONS, losesEntries && !restores && !step.isStart());
+        addIf(Event.RESTORED_SNAPSHOTS, step.restores(before.log()));
+        addIf(Event.TRUNCATIONS, step.truncates(before.log()));
         for (Deed deed : step.deeds()) {
             addIf(Event.APPLIED_ENTRIES, deed instanceof Deed.Apply);
             addIf(Event.READS, deed instanceof Deed.AnswerRead);

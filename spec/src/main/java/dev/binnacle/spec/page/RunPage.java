@@ -31,7 +31,8 @@ public final class RunPage {
     private final int forbiddenNumber; // 0 for none
     private final int violationNumber; // 0 for none
     private final List<PageStep> named;
-    private final Set<Integer> keySteps;
+    private Set<Integer> keySteps;
+    private int firstRepeatedNumber; // 0 unless the run is stuck
 
     /**
      * @param numbers of the members, by the ids of their servers; 0 for a member that never starts
@@ -66,6 +67,16 @@ public final class RunPage {
         this.keySteps = KeySteps.of(steps.all(), named);
     }
 
+    /**
+     * Marks the steps from this event on as those that repeat. The cause of a stall may be in any step, so all are
+     * shown.
+     */
+    public RunPage repeatingFrom(int event) {
+        firstRepeatedNumber = steps.numberAt(event - 1) + 1;
+        keySteps = Set.of();
+        return this;
+    }
+
     public int stepCount() {
         return steps.all().size();
     }
@@ -97,7 +108,7 @@ public final class RunPage {
                 changedStates.clear();
             }
         }
-        String run = PageJson.of(Map.of(
+        Map<String, Object> run = new HashMap<>(Map.of(
                 "violation",
                 verdict.violation(),
                 "violationStep",
@@ -118,7 +129,8 @@ public final class RunPage {
                 source,
                 "steps",
                 rows));
-        return resource("run.html").replace("/*script*/", resource("run.js")).replace("/*run*/", run);
+        run.put("firstRepeatedStep", firstRepeatedNumber);
+        return resource("run.html").replace("/*script*/", resource("run.js")).replace("/*run*/", PageJson.of(run));
     }
 
     /** @param states those that have changed since the previous row, by member */

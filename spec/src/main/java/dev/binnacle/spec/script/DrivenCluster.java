@@ -9,8 +9,12 @@ import dev.binnacle.spec.trace.ForbiddenStep;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** A cluster in which nothing happens unless a step says so. It owns the network; a subclass has the members. */
 public abstract class DrivenCluster {
@@ -19,6 +23,9 @@ public abstract class DrivenCluster {
     private final RunRecorder recorder;
     private final ScriptedNetwork network = new ScriptedNetwork();
     private final int[] counts = new int[Verb.values().length];
+    private final Map<Integer, Long> termOfLeadersRead = new TreeMap<>();
+    private @Nullable Step previous;
+    private @Nullable Step current;
 
     protected DrivenCluster(DrivenRaft raft, ClusterSettings settings, RunRecorder recorder) {
         this.raft = raft;
@@ -42,6 +49,12 @@ public abstract class DrivenCluster {
     protected abstract void perform(Step step, int count);
 
     protected abstract void deliver(Packet packet);
+
+    /** The first entry with the write of the step {@code propose} with this count; 0 until it is committed. */
+    protected abstract long indexOfWrite(int count);
+
+    /** Whether the read of the step {@code read} with this count has its answer. */
+    protected abstract boolean hasAnswered(int count);
 
     /** Only of a recorded run. */
     protected abstract Optional<ForbiddenStep> forbiddenStep();
@@ -81,6 +94,9 @@ public abstract class DrivenCluster {
                 return "there is no member m" + number;
             }
         }
+        if (step.verb() == Verb.RECOVER && !Recovery.isMajorityOrEmpty(step.members(), settings)) {
+            return "these members are no majority";
+        }
         if (step.verb().namesMessage()) {
             Optional<Packet> packet = network.namedBy(step);
             if (packet.isEmpty()) {
@@ -116,14 +132,43 @@ public abstract class DrivenCluster {
     public final void execute(Step step) {
         int count = ++counts[step.verb().ordinal()];
         recorder.beginStep();
+        previous = current;
+        current = step;
         if (step.verb().namesMessage()) {
             move(step.verb(), network.namedBy(step).orElseThrow());
             return;
         }
-        if (step.verb() == Verb.CRASH && raft.needsOrder()) {
-            network.packets().removeIf(packet -> packet.to() == step.member());
+        if (step.verb() == Verb.CRASH) {
+            closeLinksTo(step.member());
         }
+        int packetCount = network.packets().size();
         perform(step, count);
+        if (step.verb() == Verb.READ
+                && member(step.member()).isLeader()
+                && network.packets().size() > packetCount) {
+            termOfLeadersRead.put(count, member(step.member()).position().term());
+        }
+    }
+
+    /** The counts of the reads for which the leader of this term has sent messages. */
+    final IntStream readsOfLeader(long term) {
+        return termOfLeadersRead.entrySet().stream()
+                .filter(read -> read.getValue() == term)
+                .mapToInt(Map.Entry::getKey);
+    }
+
+    /** At a crash of the member. */
+    protected final void closeLinksTo(int number) {
+        if (raft.needsOrder()) {
+            network.packets().removeIf(packet -> packet.to() == number);
+        }
+    }
+
+    /** After which of its messages the member is to crash in the current step; 0 if it is to complete the step. */
+    protected final int interruptionOf(int number) {
+        return previous != null && previous.verb() == Verb.INTERRUPT && previous.member() == number
+                ? previous.numberOr(1)
+                : 0;
     }
 
     private void move(Verb verb, Packet packet) {

@@ -12,7 +12,12 @@ public interface DrivenRaft {
     DrivenCluster start(ClusterSettings settings, RunRecorder recorder);
 
     default boolean offers(Verb verb) {
-        return true;
+        return verb != Verb.INTERRUPT; // the core crashes within a step through a held disk
+    }
+
+    /** Whether its author has declared the rule with this sentence to be needless for it. */
+    default boolean accepts(String rule) {
+        return false;
     }
 
     /** Whether it needs links like TCP connections, on which no message overtakes another or outlasts its receiver. */

@@ -1,13 +1,19 @@
 package dev.binnacle.spec.script;
 
+import dev.binnacle.spec.invariant.InvariantViolation;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** The runs of a search that break the same rule first, or that violate the same property without breaking one. */
+/** The runs of a search that break the same rule first, or that end in the same way without breaking one. */
 public final class Finding {
     /** Shrinking finds only a local minimum, so a few more violations are tried unless the result is this short. */
     private static final int SHORT_STEP_COUNT = 24;
@@ -15,27 +21,37 @@ public final class Finding {
     private static final int VIOLATION_COUNT_MAX = 6;
     private static final int GROWN_VOTER_COUNT_MAX = 5;
     private static final int LEADS_PER_SIZE = 6;
+    private static final int STALL_COUNT_MAX = 3;
+    private static final int OUTCOME_COUNT_MAX = 20;
 
     /** From the worst to the mildest. */
     public enum Verdict {
         HARM,
+        STUCK,
         RULE_BROKEN,
-        NOT_MODELLED
+        NOT_MODELLED,
+        UNDECIDED
     }
 
     private final String rule;
-    private final boolean isUnmodelled;
+    private final Verdict verdictWithoutHarm;
 
     /** Runs that end with the forbidden step, by their number of voters. A step may be harmless in some sizes. */
     private final Map<Integer, List<Trial>> leads = new TreeMap<>();
 
+    private final List<Trial> stalled = new ArrayList<>();
+
+    /** A sentence on each exception that the shrunk runs end with, by their outcomes. */
+    private final Map<String, String> exceptions = new LinkedHashMap<>();
+
+    private final Set<String> triedOutcomes = new HashSet<>();
     private @Nullable Trial violating;
     private int violationCount;
     private int runCount;
 
-    Finding(String rule, boolean isUnmodelled) {
+    Finding(String rule, Verdict verdictWithoutHarm) {
         this.rule = rule;
-        this.isUnmodelled = isUnmodelled;
+        this.verdictWithoutHarm = verdictWithoutHarm;
     }
 
     public String rule() {
@@ -48,18 +64,41 @@ public final class Finding {
     }
 
     public Verdict verdict() {
-        return violating != null ? Verdict.HARM : isUnmodelled ? Verdict.NOT_MODELLED : Verdict.RULE_BROKEN;
+        return violating != null ? Verdict.HARM : verdictWithoutHarm;
     }
 
-    /** The shortest run that violates a property, or else the shortest with the forbidden step. */
+    /** The shortest run that violates a property, or else the shortest that is stuck or has the forbidden step. */
     public ScriptRun shortestRun() {
-        Trial shortest = violating != null
-                ? violating
-                : ScriptShrinker.shrink(leads().stream()
-                        .min(Comparator.comparingInt(lead -> lead.moves().size()))
-                        .orElseThrow());
+        Comparator<Trial> byLength =
+                Comparator.comparingInt(trial -> trial.moves().size());
+        Trial shortest = Optional.ofNullable(violating)
+                .or(this::shortestStall)
+                .orElseGet(() -> ScriptShrinker.shrink(Collections.min(leads(), byLength)));
         shortest.repeated().repeated();
         return ScriptRun.of(shortest.cluster().raft(), shortest.script());
+    }
+
+    private Optional<Trial> shortestStall() {
+        Trial shortest = null;
+        for (Trial trial : stalled) {
+            if (shortest == null || shortest.moves().size() > SHORT_STEP_COUNT / 2) {
+                Trial small = ScriptShrinker.shrink(trial);
+                shortest = shortest == null
+                                || small.moves().size() < shortest.moves().size()
+                        ? small
+                        : shortest;
+            }
+        }
+        return Optional.ofNullable(shortest);
+    }
+
+    /** What follows the same forbidden step in other runs than the shortest. */
+    public List<String> otherExceptions() {
+        String shown = violating == null ? "" : violating.outcome();
+        return exceptions.entrySet().stream()
+                .filter(exception -> !exception.getKey().equals(shown))
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     void countRun() {
@@ -94,12 +133,31 @@ public final class Finding {
     }
 
     boolean isShown() {
-        return violating != null || !leads().isEmpty();
+        return violating != null || !stalled.isEmpty() || !leads().isEmpty();
     }
 
     boolean wantsViolation() {
         return violationCount < VIOLATION_COUNT_MAX
                 && (violating == null || violating.moves().size() > SHORT_STEP_COUNT);
+    }
+
+    /** Returns whether the run ends with an exception that no earlier one of this finding had. */
+    boolean addsException(Trial trial) {
+        return trial.violation().filter(Outcomes::isException).isPresent()
+                && triedOutcomes.size() < OUTCOME_COUNT_MAX
+                && triedOutcomes.add(trial.outcome());
+    }
+
+    boolean wantsStall() {
+        return stalled.size() < STALL_COUNT_MAX;
+    }
+
+    /** Those with the fewest voters are shrunk first. */
+    void addStall(Trial trial) {
+        if (wantsStall()) {
+            stalled.add(trial);
+            stalled.sort(Comparator.comparingInt(each -> each.settings().voterCount()));
+        }
     }
 
     void countViolation() {
@@ -111,6 +169,9 @@ public final class Finding {
         boolean isShortest =
                 violating == null || small.moves().size() < violating.moves().size();
         violating = isShortest ? small : violating;
+        small.violation()
+                .filter(Outcomes::isException)
+                .ifPresent(thrown -> exceptions.putIfAbsent(small.outcome(), InvariantViolation.describe(thrown)));
         return isShortest;
     }
 }

@@ -35,6 +35,7 @@ final class RandomWalk {
     private final int stepsPerGroup;
     private final int stepsPerSync;
     private final int stepsPerEvent;
+    private final int stepsPerInterrupt; // 0 for none
 
     RandomWalk(Trial trial, SplittableRandom random) {
         this.trial = trial;
@@ -45,6 +46,7 @@ final class RandomWalk {
         this.stepsPerEvent = random.nextInt(3, 10);
         FEATURES.stream().filter(feature -> random.nextInt(5) < 2).forEach(verbs::addAll);
         verbs.removeIf(verb -> !cluster.raft().offers(verb));
+        this.stepsPerInterrupt = cluster.raft().offers(Verb.INTERRUPT) && oneIn(3) ? random.nextInt(8, 40) : 0;
     }
 
     static ClusterSettings settings(DrivenRaft raft, SplittableRandom random) {
@@ -61,13 +63,24 @@ final class RandomWalk {
     Trial walk(int stepCount) {
         for (int i = 0; i < stepCount && trial.violation().isEmpty(); i++) {
             long leaderCount = leaderCount();
-            trial.tryStep(nextStep());
+            take(nextStep());
             // A leader that is cut off at once leaves entries that conflict with those of its successor.
             if (oneIn(leaderCount() > leaderCount ? 4 : stepsPerGroup)) {
                 regroup();
             }
         }
         return trial;
+    }
+
+    /** Takes the step. In some walks, its member now and then crashes within it. */
+    void take(Step step) {
+        if (stepsPerInterrupt > 0
+                && oneIn(stepsPerInterrupt)
+                && cluster.obstacleTo(step).isEmpty()) {
+            List<String> count = oneIn(3) ? List.of(Integer.toString(random.nextInt(2, 5))) : List.of();
+            trial.tryStep(new Step(Verb.INTERRUPT, List.of(step.actor()), count));
+        }
+        trial.tryStep(step);
     }
 
     /** Tries so many steps among the members that take no part in these moves. */

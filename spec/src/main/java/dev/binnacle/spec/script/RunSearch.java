@@ -1,5 +1,7 @@
 package dev.binnacle.spec.script;
 
+import dev.binnacle.spec.observed.MemberStep;
+import dev.binnacle.spec.observed.RareSituations;
 import dev.binnacle.spec.observed.RunCounts;
 import dev.binnacle.spec.script.Trial.Move;
 import dev.binnacle.spec.trace.ForbiddenStep;
@@ -8,12 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
- * Looks for short runs in which a Raft is unsafe. It plays the shipped scripts, and then random runs. A step that the
- * model forbids is far more common than the harm that it does, so further runs vary those that have such a step. The
+ * Looks for short runs in which a Raft is unsafe or stuck. It plays the shipped scripts, and then random runs. A step
+ * that the model forbids is far more common than its harm, so further runs vary those that have such a step. The
  * same code always gives the same result.
  */
 public final class RunSearch {
@@ -25,11 +29,13 @@ public final class RunSearch {
     private static final int RUNS_PER_REPETITION = 50;
     private static final int FINDING_COUNT_MAX = 20;
     private static final int POSTPONED_COUNT_MAX = 4;
+    private static final int SEEDS_PER_LARGE_CLUSTER = 20;
 
     private final DrivenRaft raft;
     private final Consumer<String> progress;
     private final Map<String, Finding> findings = new LinkedHashMap<>();
     private final RunCounts counts = new RunCounts();
+    private final RareSituations situations = new RareSituations();
     private long walkCount;
     private long variationCount;
 
@@ -74,12 +80,15 @@ public final class RunSearch {
 
     /** Judges the random run of this seed, and one more if a forbidden step has shown no harm yet. */
     public void run(long seed) {
-        Trial trial = walk(seed, true);
+        Trial trial = walkAndRecover(seed, true);
         if (walkCount++ % RUNS_PER_REPETITION == 0) {
             trial.repeated();
         }
-        counts.add(trial.cluster().observedSteps());
+        List<MemberStep> steps = trial.cluster().observedSteps();
+        counts.add(steps);
+        situations.add(steps);
         judge(trial).ifPresent(Finding::countRun);
+        judgeProgress(trial);
         varyFindings(seed);
     }
 
@@ -92,7 +101,7 @@ public final class RunSearch {
 
     /** The random run of a seed, for its page. */
     public ScriptRun runOf(long seed) {
-        return ScriptRun.of(raft, walk(seed, false).script());
+        return ScriptRun.of(raft, walkAndRecover(seed, false).script());
     }
 
     /** The worst first. */
@@ -107,6 +116,10 @@ public final class RunSearch {
         return counts;
     }
 
+    public RareSituations situations() {
+        return situations;
+    }
+
     /** How many further runs have looked for the harm of a forbidden step. */
     public long variationCount() {
         return variationCount;
@@ -116,6 +129,50 @@ public final class RunSearch {
         var random = new SplittableRandom(seed);
         return new RandomWalk(new Trial(raft, RandomWalk.settings(raft, random), isRecorded), random)
                 .walk(STEPS_PER_RUN);
+    }
+
+    /** Plain walks seldom get far with snapshots or with many voters, so those have their own share of the seeds. */
+    private Trial walkAndRecover(long seed, boolean isRecorded) {
+        var random = new SplittableRandom(~seed);
+        int place = Math.floorMod(seed, SEEDS_PER_LARGE_CLUSTER);
+        int largeCount = place == 4 ? 7 - Math.floorMod(seed / SEEDS_PER_LARGE_CLUSTER, 2) : 0;
+        Trial trial = largeCount > 0 || (raft.offers(Step.Verb.COMPACT) && (place % 5 == 2 || place % 5 == 4))
+                ? new LaggardWalk(new Trial(raft, LaggardWalk.settings(raft, largeCount, random), isRecorded), random)
+                        .walk(STEPS_PER_RUN)
+                : walk(seed, isRecorded);
+        for (DrivenMember member : trial.cluster().members()) {
+            if (member.isLeader() && random.nextInt(4) == 0) { // the messages for this read are the last to be lost
+                trial.tryStep(Step.of(Step.Verb.READ, member.number()));
+            }
+        }
+        int voterCount = trial.settings().voterCount();
+        List<Integer> members = random.ints(1, voterCount + 1)
+                .distinct()
+                .limit(voterCount)
+                .boxed()
+                .toList();
+        Set<String> knownStalls = findings.values().stream()
+                .filter(finding -> !finding.wantsStall() && !raft.accepts(finding.rule()))
+                .map(Finding::rule)
+                .collect(Collectors.toSet());
+        trial.expecting(knownStalls).tryStep(Recovery.stepFor(trial.settings(), members));
+        return trial;
+    }
+
+    /** After a forbidden step, a stall is most likely its result, and not a further finding. */
+    private void judgeProgress(Trial trial) {
+        Stall stall = trial.stall().orElse(null);
+        if (stall != null
+                && trial.forbiddenStep()
+                        .filter(step -> !step.isUnmodelled() && !raft.accepts(step.rule()))
+                        .isEmpty()) {
+            Finding finding = findings.computeIfAbsent(
+                    trial.outcome(),
+                    symptom -> new Finding(
+                            symptom, stall.isUndecided() ? Finding.Verdict.UNDECIDED : Finding.Verdict.STUCK));
+            finding.countRun();
+            finding.addStall(trial);
+        }
     }
 
     private void varyFindings(long seed) {
@@ -149,16 +206,16 @@ public final class RunSearch {
             return Optional.empty();
         }
         Trial recorded = isRecorded ? trial : trial.repeated();
-        if (trial.violation().isEmpty()
-                && findings.size() >= FINDING_COUNT_MAX
-                && !findings.containsKey(recorded.rule())) {
+        if (findings.size() >= FINDING_COUNT_MAX
+                && !findings.containsKey(recorded.rule())
+                && (trial.violation().isEmpty() || hasFoundHarm())) {
             return Optional.empty();
         }
         Finding finding = findingOf(recorded);
         if (recorded.forbiddenStep().isPresent() && (trial.violation().isEmpty() || !finding.isShown())) {
             addLeads(finding, recorded);
         }
-        if (trial.violation().isPresent() && finding.wantsViolation()) {
+        if (trial.violation().isPresent() && (finding.addsException(trial) || finding.wantsViolation())) {
             finding.countViolation();
             // Shrinking may remove a forbidden step that has no part in the harm.
             Trial small = ScriptShrinker.shrink(recorded.repeated()).repeated();
@@ -168,6 +225,10 @@ public final class RunSearch {
             }
         }
         return Optional.of(finding);
+    }
+
+    private boolean hasFoundHarm() {
+        return findings.values().stream().anyMatch(finding -> finding.verdict() == Finding.Verdict.HARM);
     }
 
     private void addLeads(Finding finding, Trial trial) {
@@ -180,6 +241,8 @@ public final class RunSearch {
     private Finding findingOf(Trial recorded) {
         boolean isUnmodelled =
                 recorded.forbiddenStep().filter(ForbiddenStep::isUnmodelled).isPresent();
-        return findings.computeIfAbsent(recorded.rule(), rule -> new Finding(rule, isUnmodelled));
+        return findings.computeIfAbsent(
+                recorded.rule(),
+                rule -> new Finding(rule, isUnmodelled ? Finding.Verdict.NOT_MODELLED : Finding.Verdict.RULE_BROKEN));
     }
 }

@@ -1,6 +1,7 @@
 package dev.binnacle.spec.script;
 
 import dev.binnacle.spec.invariant.InvariantViolation;
+import dev.binnacle.spec.page.RunEvent;
 import dev.binnacle.spec.page.RunPage;
 import dev.binnacle.spec.page.RunVerdict;
 import dev.binnacle.spec.script.ScriptedNetwork.Packet;
@@ -29,11 +30,7 @@ public final class ScriptRun {
     private ScriptRun(DrivenRaft raft, Script script) {
         this.script = script;
         this.trial = new Trial(raft, script.settings(), true);
-        for (int i = 0;
-                i < script.steps().size()
-                        && impossible.isEmpty()
-                        && trial.violation().isEmpty();
-                i++) {
+        for (int i = 0; i < script.steps().size() && impossible.isEmpty() && !trial.hasEnded(); i++) {
             take(script.steps().get(i), "line " + script.lineNumbers().get(i));
         }
         this.forbidden = trial.forbiddenStep();
@@ -110,15 +107,22 @@ public final class ScriptRun {
         return trial.violation().isPresent() || forbidden.isPresent();
     }
 
-    /** Whether all that is wrong with it is a step that the model lacks. */
+    /** Whether all that is wrong with it is a step that the model lacks, or messages that do not end. */
     public boolean isUndecided() {
-        return trial.violation().isEmpty()
+        return hasFailed()
+                && trial.violation().isEmpty()
                 && unmet.isEmpty()
-                && forbidden.filter(ForbiddenStep::isUnmodelled).isPresent();
+                && trial.stall().stream().allMatch(Stall::isUndecided)
+                && unacceptedStep().stream().allMatch(ForbiddenStep::isUnmodelled);
     }
 
     public boolean hasFailed() {
-        return isUnsafe() || !unmet.isEmpty();
+        boolean hasEndedBadly = trial.hasEnded() && !trial.cluster().raft().accepts(trial.outcome());
+        return hasEndedBadly || unacceptedStep().isPresent() || !unmet.isEmpty();
+    }
+
+    private Optional<ForbiddenStep> unacceptedStep() {
+        return forbidden.filter(step -> !trial.cluster().raft().accepts(step.rule()));
     }
 
     /** The step at which the script stopped, with the possible ones; empty if it had no impossible step. */
@@ -133,7 +137,31 @@ public final class ScriptRun {
                 : this;
     }
 
+    /** Ends with the steps that repeat, unless a forbidden step follows them. */
+    private RunPage pageOf(Stall stall) {
+        List<RunEvent> events = trial.cluster().recorder().events();
+        Optional<Stall.Repetition> repetition = stall.repetition().filter(found -> {
+            long lineCount = events.stream()
+                    .limit(found.endEvent())
+                    .filter(RunEvent::isTraced)
+                    .count();
+            return forbidden.filter(step -> step.line() >= lineCount).isEmpty();
+        });
+        List<RunEvent> shown = new ArrayList<>(
+                events.subList(0, repetition.map(Stall.Repetition::endEvent).orElse(events.size())));
+        int firstRepeated = repetition.map(Stall.Repetition::firstEvent).orElse(RunVerdict.AT_END);
+        String end = firstRepeated < shown.size()
+                ? "The marked steps repeat until the check gives up"
+                : "The check gives up";
+        shown.add(new RunEvent(RunEvent.Kind.FAULT, RunEvent.NONE, RunEvent.CLUSTER, end, RunEvent.NONE));
+        var verdict = new RunVerdict(stall.sentence(), RunVerdict.AT_END, forbidden);
+        return new RunPage(shown, id -> (int) id, verdict, script.text()).repeatingFrom(firstRepeated);
+    }
+
     public RunPage page() {
+        if (trial.stall().isPresent()) {
+            return pageOf(trial.stall().get());
+        }
         String sentence =
                 trial.violation().map(InvariantViolation::describe).orElse(unmet.isEmpty() ? "" : unmet.get(0));
         var verdict = new RunVerdict(
@@ -147,6 +175,7 @@ public final class ScriptRun {
         List<String> lines = new ArrayList<>();
         lines.add("This run of " + page.stepCount() + (page.stepCount() == 1 ? " step " : " steps ") + outcome() + ".");
         trial.violation().map(InvariantViolation::describe).ifPresent(lines::add);
+        trial.stall().map(Stall::sentence).ifPresent(lines::add);
         lines.addAll(unmet);
         page.forbiddenSentence().ifPresent(lines::add);
         return lines;
@@ -156,13 +185,15 @@ public final class ScriptRun {
         if (trial.violation().isPresent()) {
             return switch (trial.property()) {
                 case "LeaderCompleteness" -> "loses a write";
-                case "NoException" -> "ends with an exception";
+                case Outcomes.NO_EXCEPTION -> "ends with an exception";
                 case "ReadsLinearizable" -> "reads stale data";
                 default ->
                     trial.violation().get() instanceof InvariantViolation
                             ? "violates " + trial.property()
                             : "ends with an exception";
             };
+        } else if (trial.stall().isPresent()) {
+            return trial.stall().get().isUndecided() ? "does not come to rest" : "is stuck";
         } else if (forbidden.isPresent()) {
             return "leaves the model, although it violates no property";
         }

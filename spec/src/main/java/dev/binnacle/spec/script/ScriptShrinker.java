@@ -3,7 +3,9 @@ package dev.binnacle.spec.script;
 import dev.binnacle.spec.script.Trial.Move;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Removes steps from a run while it keeps failing in the same way (delta debugging). */
@@ -15,10 +17,14 @@ final class ScriptShrinker {
     /** A run that the model follows takes as long as so many others. */
     private static final int COST_OF_RECORDING = 4;
 
+    /** A run that is stuck can be far longer than others, and counts as several. */
+    private static final int DELIVERIES_PER_RUN = 200;
+
     private final Predicate<Trial> fails;
     private final boolean isRecorded;
     private Trial smallest;
     private int runCount;
+    private Set<String> expectedOutcomes = Set.of();
 
     private ScriptShrinker(Trial failing, boolean isRecorded, Predicate<Trial> fails) {
         this.smallest = failing;
@@ -26,10 +32,20 @@ final class ScriptShrinker {
         this.fails = fails;
     }
 
-    /** @param failing violates a property, or is recorded and has a forbidden step */
+    /** @param failing has ended, or is recorded and has a forbidden step */
     static Trial shrink(Trial failing) {
-        return failing.violation().isPresent()
-                ? shrink(failing, false, trial -> trial.property().equals(failing.property()))
+        if (failing.stall().isPresent()) {
+            var shrinker =
+                    new ScriptShrinker(failing, false, trial -> trial.outcome().equals(failing.outcome()));
+            shrinker.expectedOutcomes = Set.of(failing.outcome());
+            Trial small = shrinker.shrinkFully();
+            Trial confirmed = Trial.replay(failing.cluster().raft(), small.settings(), small.moves(), false);
+            if (confirmed.outcome().equals(failing.outcome())) {
+                return confirmed;
+            }
+        }
+        return failing.hasEnded()
+                ? shrink(failing, false, trial -> trial.outcome().equals(failing.outcome()))
                 : shrink(failing, true, trial -> trial.rule().equals(failing.rule()));
     }
 
@@ -41,17 +57,20 @@ final class ScriptShrinker {
     }
 
     static Trial shrink(Trial failing, boolean isRecorded, Predicate<Trial> fails) {
-        var shrinker = new ScriptShrinker(failing, isRecorded, fails);
+        return new ScriptShrinker(failing, isRecorded, fails).shrinkFully();
+    }
+
+    private Trial shrinkFully() {
         int sizeBefore;
         do {
-            sizeBefore = shrinker.size();
-            shrinker.removeFeatures();
-            shrinker.removeRanges();
-            if (shrinker.size() == sizeBefore) {
-                shrinker.removePairs();
+            sizeBefore = size();
+            removeFeatures();
+            removeRanges();
+            if (size() == sizeBefore) {
+                removePairs();
             }
-        } while (shrinker.size() < sizeBefore);
-        return shrinker.smallest;
+        } while (size() < sizeBefore);
+        return smallest;
     }
 
     private int size() {
@@ -60,8 +79,12 @@ final class ScriptShrinker {
 
     private void removeFeatures() {
         SIMPLER_SETTINGS.forEach(setting -> tryRun(smallest.settings().with(setting), smallest.moves()));
+        if (smallest.stall().isPresent()) {
+            tryRun(smallest.settings(), withRecovery(step -> Step.of(Step.Verb.RECOVER)));
+        }
         for (int count = 3; count < smallest.settings().voterCount(); count++) {
-            tryRun(smallest.settings().with("voters=" + count), smallest.moves());
+            ClusterSettings smaller = smallest.settings().with("voters=" + count);
+            tryRun(smaller, withRecovery(step -> Recovery.stepFor(smaller, step.members())));
         }
         for (Step.Verb verb : Step.Verb.values()) {
             tryWithout(move -> move.step().verb() == verb);
@@ -71,6 +94,14 @@ final class ScriptShrinker {
         tryRun(
                 smallest.settings(),
                 smallest.moves().stream().map(ScriptShrinker::withoutRepetition).toList());
+    }
+
+    private List<Move> withRecovery(UnaryOperator<Step> change) {
+        return smallest.moves().stream()
+                .map(move -> move.step().verb() == Step.Verb.RECOVER
+                        ? new Move(move.id(), change.apply(move.step()), null)
+                        : move)
+                .toList();
     }
 
     private static Move withoutRepetition(Move move) {
@@ -109,9 +140,13 @@ final class ScriptShrinker {
     }
 
     private void tryRun(ClusterSettings settings, List<Move> moves) {
-        if (runCount < RUN_COUNT_MAX && smallest.cluster().raft().allows(settings.voterCount())) {
+        boolean isChanged = !settings.equals(smallest.settings()) || !moves.equals(smallest.moves());
+        if (isChanged && runCount < RUN_COUNT_MAX && smallest.cluster().raft().allows(settings.voterCount())) {
             runCount += isRecorded ? COST_OF_RECORDING : 1;
-            Trial candidate = Trial.replay(smallest.cluster().raft(), settings, moves, isRecorded);
+            Trial candidate = new Trial(smallest.cluster().raft(), settings, isRecorded)
+                    .expecting(expectedOutcomes)
+                    .take(moves);
+            runCount += candidate.cluster().countOf(Step.Verb.DELIVER) / DELIVERIES_PER_RUN;
             smallest = fails.test(candidate) ? candidate : smallest;
         }
     }

@@ -17,6 +17,7 @@ import dev.binnacle.spec.trace.ForbiddenStep;
 import dev.binnacle.spec.trace.ObservedTrace;
 import dev.binnacle.spec.trace.TraceMerger;
 import java.nio.ByteBuffer;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class ScriptedCluster extends DrivenCluster {
             new InvariantChecker(id -> members.get((int) id), CheckedInvariants.PROPERTIES);
     private final Map<Integer, Long> indexOfProposal = new HashMap<>();
     private final Map<Message.Header, Long> acknowledged = new HashMap<>();
+    private final BitSet answeredReads = new BitSet();
 
     public ScriptedCluster(ClusterSettings settings, RunRecorder recorder) {
         super(DrivenRaft.CORE, settings, recorder);
@@ -73,6 +75,20 @@ public final class ScriptedCluster extends DrivenCluster {
     }
 
     @Override
+    protected long indexOfWrite(int count) {
+        return indexOfProposal.getOrDefault(count, 0L);
+    }
+
+    @Override
+    protected boolean hasAnswered(int count) {
+        return answeredReads.get(count);
+    }
+
+    void onAnswered(long readId) {
+        answeredReads.set((int) readId);
+    }
+
+    @Override
     protected Optional<ForbiddenStep> forbiddenStep() {
         return ForbiddenStep.firstIn(recorder().trace(), id -> "m" + id);
     }
@@ -107,7 +123,7 @@ public final class ScriptedCluster extends DrivenCluster {
             case COMPACT -> member.compact();
             case TRANSFER -> member.step(new Input.TransferRequested(step.other()));
             case ADD_VOTER, ADD_LEARNER, PROMOTE, REMOVE -> change(member, step);
-            case DELIVER, REPEAT, DROP, SETTLE, CLEAR, EXPECT ->
+            case DELIVER, REPEAT, DROP, SETTLE, CLEAR, INTERRUPT, RECOVER, EXPECT ->
                 throw new IllegalArgumentException(step + " is not a step of one member");
         }
         checkMatchIndexes(member);

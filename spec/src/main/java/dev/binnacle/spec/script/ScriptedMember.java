@@ -182,6 +182,22 @@ public final class ScriptedMember implements Output.Handler, MemberView, DrivenM
     }
 
     @Override
+    public Position position() {
+        RaftStatus now = status();
+        return new Position(
+                now.role(),
+                now.hardState().term(),
+                now.positions().commitIndex(),
+                now.positions().lastIndex(),
+                applied.index());
+    }
+
+    @Override
+    public boolean knows(int other) {
+        return status().membership().contains(other);
+    }
+
+    @Override
     public boolean isLeader() {
         return status().role() == RoleName.LEADER;
     }
@@ -288,6 +304,7 @@ public final class ScriptedMember implements Output.Handler, MemberView, DrivenM
     public void onServeRead(Output.ServeRead serve) {
         newestRead = serve.readId() == newestReadId ? Long.toString(serve.index()) : newestRead;
         invariants.onServeRead(this, serve);
+        cluster.onAnswered(serve.readId());
     }
 
     @Override

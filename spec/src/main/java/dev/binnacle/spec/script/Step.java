@@ -33,6 +33,7 @@ public record Step(Verb verb, List<Integer> members, List<String> words) {
         PROPOSE(ONE),
         READ(ONE),
         CRASH(ONE),
+        INTERRUPT(WRITES),
         HOLD(ONE),
         SYNC(WRITES),
         RELEASE(ONE),
@@ -42,6 +43,7 @@ public record Step(Verb verb, List<Integer> members, List<String> words) {
         ADD_LEARNER(TWO),
         PROMOTE(TWO),
         REMOVE(TWO),
+        RECOVER(GROUP),
         EXPECT("MEMBER role|term|vote|log|commit|voters|read VALUE...");
 
         private final String usage;
@@ -107,6 +109,11 @@ public record Step(Verb verb, List<Integer> members, List<String> words) {
         return members.get(0);
     }
 
+    /** The member that acts in this step of one member or one message. */
+    int actor() {
+        return verb.namesMessage() ? other() : member();
+    }
+
     int other() {
         return members.get(1);
     }
@@ -117,7 +124,7 @@ public record Step(Verb verb, List<Integer> members, List<String> words) {
     }
 
     /** The number at the end of the line. */
-    int numberOr(int absent) {
+    public int numberOr(int absent) {
         return words.size() > (kind().isEmpty() ? 0 : 1) ? Integer.parseInt(words.get(words.size() - 1)) : absent;
     }
 

@@ -8,10 +8,11 @@ import dev.binnacle.spec.trace.ForbiddenStep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A run under construction: the single steps that a cluster has taken, up to its first violation. */
+/** A run under construction: the single steps that a cluster has taken, up to its first violation or stall. */
 final class Trial {
     /**
      * A step that keeps its meaning when steps before it are removed.
@@ -29,6 +30,8 @@ final class Trial {
     private int judgedMoveCount = -1;
     private int nextId;
     private @Nullable Throwable violation;
+    private Optional<Stall> stall = Optional.empty();
+    private Set<String> expectedOutcomes = Set.of();
 
     /** @param isRecorded whether the model or a page is to follow the run, which takes time */
     Trial(DrivenRaft raft, ClusterSettings settings, boolean isRecorded) {
@@ -37,12 +40,26 @@ final class Trial {
 
     /** Takes those of the moves that are still possible. */
     static Trial replay(DrivenRaft raft, ClusterSettings settings, List<Move> moves, boolean isRecorded) {
-        Trial trial = new Trial(raft, settings, isRecorded);
-        for (Move move : moves) {
-            trial.nextId = move.id();
-            trial.tryAgain(move);
+        return new Trial(raft, settings, isRecorded).take(moves);
+    }
+
+    /** Takes those of the moves that are still possible, as the first of this run. */
+    Trial take(List<Move> earlier) {
+        for (Move move : earlier) {
+            nextId = move.id();
+            tryAgain(move);
         }
-        return trial;
+        return this;
+    }
+
+    /** Its recovery gives up early if it ends in one of these ways. That saves time, but proves no stall. */
+    Trial expecting(Set<String> outcomes) {
+        expectedOutcomes = outcomes;
+        return this;
+    }
+
+    boolean expects(Stall.Symptom symptom) {
+        return expectedOutcomes.contains(symptom.words());
     }
 
     /** Takes the move of another run, if it is possible. */
@@ -57,23 +74,23 @@ final class Trial {
      * @throws AdapterException if it differs
      */
     Trial repeated() {
-        Trial again = replay(cluster.raft(), settings(), moves, true);
+        Trial again = new Trial(cluster.raft(), settings(), true)
+                .expecting(expectedOutcomes)
+                .take(moves);
         List<String> first = cluster.recorder().trace();
         List<String> second = again.cluster.recorder().trace();
         for (int line = 0; line < first.size(); line++) {
             requireSame(first.get(line), line < second.size() ? second.get(line) : "nothing");
         }
-        requireSame(
-                violation == null ? "no violation" : property(),
-                again.violation == null ? "no violation" : again.property());
+        requireSame(hasEnded() ? outcome() : "no violation", again.hasEnded() ? again.outcome() : "no violation");
         return again;
     }
 
     private static void requireSame(String first, String second) {
         if (!first.equals(second)) {
-            throw new AdapterException(
-                    "the adapter is not deterministic: the same steps gave '" + first + "', and then '" + second
-                            + "'. Look for a real clock, random numbers, threads, or state that outlasts the line 'cluster'.");
+            throw new AdapterException("the adapter is not deterministic. It has answered the same requests in two"
+                    + " ways, so no run can be repeated: first with '" + first + "', and then with '" + second
+                    + "'. Look for a real clock, random numbers, threads, or state that outlasts the line 'cluster'.");
         }
     }
 
@@ -121,7 +138,10 @@ final class Trial {
 
     /** Does nothing if the step is impossible, or the run has ended. */
     void tryStep(Step step) {
-        if (violation != null || !cluster.obstacleTo(step).isEmpty()) {
+        if (hasEnded() || !cluster.obstacleTo(step).isEmpty()) {
+            return;
+        } else if (step.verb() == Step.Verb.RECOVER) {
+            recover(step);
             return;
         }
         Packet packet =
@@ -136,6 +156,33 @@ final class Trial {
         } catch (RuntimeException | AssertionError e) {
             violation = e;
         }
+    }
+
+    /** A stall needs the whole recovery, so that stays one move. Any other failure needs only some of its steps. */
+    private void recover(Step step) {
+        int count = moves.size();
+        int id = nextId++;
+        int firstEvent = cluster.recorder().events().size();
+        stall = Recovery.play(this, step);
+        if (stall.isPresent()) {
+            moves.subList(count, moves.size()).clear();
+            moves.add(new Move(id, step, null));
+            firstEvents.subList(count, firstEvents.size()).clear();
+            firstEvents.add(firstEvent);
+        }
+    }
+
+    boolean hasEnded() {
+        return violation != null || stall.isPresent();
+    }
+
+    Optional<Stall> stall() {
+        return stall;
+    }
+
+    /** The id of the next move. The messages that it sends have this origin. */
+    int nextId() {
+        return nextId;
     }
 
     DrivenCluster cluster() {
@@ -159,6 +206,13 @@ final class Trial {
         return violation == null ? "" : InvariantViolation.propertyOf(violation);
     }
 
+    /** Runs that end in the same way have the same outcome. It is empty if this one has not ended. */
+    String outcome() {
+        return violation != null
+                ? Outcomes.of(violation)
+                : stall.map(found -> found.symptom().words()).orElse("");
+    }
+
     /** Only of a recorded run. */
     Optional<ForbiddenStep> forbiddenStep() {
         if (judgedMoveCount != moves.size()) {
@@ -168,9 +222,9 @@ final class Trial {
         return forbidden;
     }
 
-    /** The rule that this recorded run breaks first, or else the property that it violates; empty if there is none. */
+    /** The rule that this recorded run breaks first, or else its outcome; empty if there is none. */
     String rule() {
-        return forbiddenStep().map(ForbiddenStep::rule).orElseGet(this::property);
+        return forbiddenStep().map(ForbiddenStep::rule).orElseGet(this::outcome);
     }
 
     Script script() {

@@ -14,38 +14,34 @@ public final class ObservedProperties {
     /** @param inTerm of the member that first knew the entry to be committed */
     private record Committed(int term, int member, int inTerm) {}
 
-    private record Applied(String value, int member) {}
-
     private final IntFunction<String> names;
     private final Map<Integer, MemberStep> newest = new TreeMap<>();
     private final Map<Integer, Integer> leaderOfTerm = new HashMap<>();
     private final TreeMap<Integer, Committed> committed = new TreeMap<>();
-    private final TreeMap<Integer, Applied> applied = new TreeMap<>();
-    private final Map<Integer, Integer> skipperOfIndex = new HashMap<>();
-    private final Map<Integer, Integer> appliedIndexOf = new HashMap<>();
+    private final StateMachines machines;
     private final Map<String, Integer> commitIndexAtRead = new HashMap<>();
 
     /** @param names of the members, by their numbers */
     public ObservedProperties(IntFunction<String> names) {
         this.names = names;
+        this.machines = new StateMachines(names);
+    }
+
+    public StateMachines machines() {
+        return machines;
     }
 
     /** @throws InvariantViolation if the step violates a property */
     public void check(MemberStep step) {
         MemberStep before = newest.put(step.member(), step);
-        boolean isNew = before == null || step.isStart();
         LogTerms oldLog = before == null ? step.log() : before.log();
         int oldCommit = before == null ? 0 : before.commitIndex();
         checkCommitted(step, Math.min(oldCommit + 1, step.log().firstMissingIn(oldLog)));
         checkLeader(step);
         newest.values().forEach(other -> checkMatching(step, other));
-        if (isNew) {
-            appliedIndexOf.remove(step.member()); // its state machine may be durable, or start from a snapshot
-        }
+        machines.check(step, oldLog);
         for (Deed deed : step.deeds()) {
-            if (deed instanceof Deed.Apply apply) {
-                checkApplied(step, apply);
-            } else if (deed instanceof Deed.BeginRead read) {
+            if (deed instanceof Deed.BeginRead read) {
                 commitIndexAtRead.put(read.id(), committed.isEmpty() ? 0 : committed.lastKey());
             } else if (deed instanceof Deed.AnswerRead read
                     && read.index() < commitIndexAtRead.getOrDefault(read.id(), 0)) {
@@ -122,41 +118,6 @@ public final class ObservedProperties {
                         "and " + names.apply(other.member()) + " both have entry " + index + " of term "
                                 + step.log().termAt(index) + ", but differ at entry " + differing);
             }
-        }
-    }
-
-    /** A state machine need not get every entry, but all must get the same ones. */
-    private void checkApplied(MemberStep step, Deed.Apply apply) {
-        int index = apply.index();
-        int previous = appliedIndexOf.getOrDefault(step.member(), index - 1);
-        if (index <= previous) {
-            throw violation("StateMachineSafety", step, "applies entry " + index + " after entry " + previous);
-        }
-        appliedIndexOf.put(step.member(), index);
-        Applied first = applied.putIfAbsent(index, new Applied(apply.value(), step.member()));
-        if (first != null && !first.value().equals(apply.value())) {
-            throw violation(
-                    "StateMachineSafety",
-                    step,
-                    "applies " + apply.value() + " as entry " + index + ", but " + names.apply(first.member())
-                            + " has applied " + first.value() + " there");
-        }
-        int end = Math.min(index, step.log().lastIndex() + 1);
-        for (int skipped = Math.max(previous, step.log().baseIndex()) + 1; skipped < end; skipped++) {
-            skipperOfIndex.put(skipped, step.member());
-            checkNotSkipped(skipped);
-        }
-        checkNotSkipped(index);
-    }
-
-    private void checkNotSkipped(int index) {
-        Integer skipper = skipperOfIndex.get(index);
-        Applied write = applied.get(index);
-        if (skipper != null && write != null) {
-            throw new InvariantViolation(
-                    "StateMachineSafety",
-                    names.apply(skipper) + " has skipped entry " + index + ", which " + names.apply(write.member())
-                            + " has applied");
         }
     }
 }

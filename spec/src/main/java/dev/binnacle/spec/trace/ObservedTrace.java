@@ -99,9 +99,7 @@ public final class ObservedTrace {
 
     private List<Deed> deedsOf(TraceLine line, LogTerms log) {
         List<Deed> deeds = new ArrayList<>();
-        if (line.kind().equals("read")) {
-            deeds.add(new Deed.BeginRead(line.member() + " " + line.input().get(1)));
-        }
+        inputOf(line).ifPresent(deeds::add);
         boolean changesVoters = line.kind().equals("propose-change")
                 || (line.isStart() && !setOf(line.input().get(6)).equals(voters));
         for (List<String> output : line.outputs()) {
@@ -125,6 +123,22 @@ public final class ObservedTrace {
             deeds.add(new Deed.Use("changes of the membership"));
         }
         return deeds;
+    }
+
+    private Optional<Deed> inputOf(TraceLine line) {
+        List<String> words = line.input();
+        return switch (line.kind()) {
+            case "read" -> Optional.of(new Deed.BeginRead(line.member() + " " + words.get(1)));
+            case "start" -> Optional.of(new Deed.Resume(line.number(words.get(9))));
+            case "restored" -> Optional.of(new Deed.Resume(line.number(words.get(1))));
+            case "snapshot-taken" -> Optional.of(new Deed.TakeSnapshot(line.number(words.get(2))));
+            case "receive" ->
+                Optional.of(line.message())
+                        .filter(message ->
+                                List.of("append-request", "snapshot-chunk").contains(message.get(0)))
+                        .map(message -> new Deed.Receive(line.number(message.get(1)), deedOf(line, message)));
+            default -> Optional.empty();
+        };
     }
 
     private Deed deedOf(TraceLine line, List<String> message) {

@@ -113,7 +113,11 @@ function addRow(step, previous) {
   add(row, "span", { class: "place", style: `width: ${textX}px` }, step.number + (step.ms < 0 ? "" : `   ${step.ms} ms`));
   const text = add(row, "span", { class: "text" });
   if (row.classList.toggle("forbidden", step.number === run.forbiddenStep)) add(text, "b", { class: "tag model" }, run.isUnmodelled ? "not modelled" : "forbidden");
-  if (row.classList.toggle("violation", step.number === run.violationStep)) add(text, "b", { class: "tag" }, "violation");
+  if (row.classList.toggle("violation", step.number === run.violationStep)) add(text, "b", { class: "tag" }, run.firstRepeatedStep ? "no progress" : "violation");
+  if (run.firstRepeatedStep && step.number >= run.firstRepeatedStep && step.number < run.stepCount) {
+    row.classList.add("named");
+    add(text, "b", { class: "tag" }, "repeats");
+  }
   text.append(sentenceOf(step));
   if (step.kind === "core" && step.states[step.member]?.isVoteUnwritten) {
     add(text, "span", { class: "quiet" }, " Its term or vote is not on disk yet.");

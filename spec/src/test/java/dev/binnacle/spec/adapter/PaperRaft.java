@@ -24,20 +24,34 @@ final class PaperRaft implements AdapterLines {
         ALWAYS_TRUNCATES,
         COUNTS_OLD_REPLIES,
         APPLIES_ONLY_NEWEST,
-        IGNORES_WRITES
+        IGNORES_WRITES,
+        ALL_SKIP_FIRST_WRITE,
+        FOLLOWERS_SKIP_FIRST_WRITE,
+        NO_REPLAY,
+        FOLLOWERS_NEVER_APPLY,
+        NEVER_BACKS_UP,
+        ECHOES_FOR_EVER,
+        ACKNOWLEDGES_BEFORE_SYNC,
+        TWO_ASSERTIONS,
+        LOWERS_COMMIT
     }
 
     private record Entry(int term, String value) {}
 
-    private record Call(int term, Consumer<Server> effect) {}
+    /** @param disk the log of the sender when it sent this */
+    private record Call(int term, Consumer<Server> effect, List<Entry> disk) {}
 
     private final Bug bug;
     private final Deque<String> output = new ArrayDeque<>();
     private final List<Server> servers = new ArrayList<>();
     private final List<Call> calls = new ArrayList<>();
 
-    PaperRaft(Bug bug) {
+    private PaperRaft(Bug bug) {
         this.bug = bug;
+    }
+
+    static AdaptedRaft with(Bug bug, String... acceptedRules) {
+        return new AdaptedRaft(() -> new PaperRaft(bug), AcceptedRules.of(List.of(acceptedRules)));
     }
 
     @Override
@@ -47,7 +61,7 @@ final class PaperRaft implements AdapterLines {
             servers.clear();
             calls.clear();
             IntStream.rangeClosed(1, Integer.parseInt(words[2])).forEach(id -> servers.add(new Server(id)));
-            output.add("ready");
+            output.add(bug == Bug.NONE || bug == Bug.ACKNOWLEDGES_BEFORE_SYNC ? "ready crash" : "ready");
         } else {
             servers.get(Integer.parseInt(words[1]) - 1).step(words[0], words[words.length - 1]);
         }
@@ -87,14 +101,22 @@ final class PaperRaft implements AdapterLines {
         }
 
         void step(String verb, String argument) {
-            if (verb.equals("start")) {
+            if (verb.equals("crash")) {
+                log.clear();
+                log.addAll(calls.get(Integer.parseInt(argument)).disk());
+            }
+            if (verb.equals("start") || verb.equals("crash")) {
                 role = "follower";
-                commit = 0;
-                applied = 0;
+                commit = bug == Bug.NO_REPLAY ? commit : 0;
+                applied = commit;
                 vote = bug == Bug.VOTE_NOT_STORED ? 0 : vote;
                 truncate(bug == Bug.LAST_ENTRY_NOT_STORED ? Math.max(1, last()) : log.size());
             } else if (verb.equals("deliver")) {
                 Call call = calls.get(Integer.parseInt(argument));
+                if (bug == Bug.TWO_ASSERTIONS && call.term() < term) {
+                    output.add("failed term " + call.term() + (role.equals("leader") ? " at a leader" : " is old"));
+                    return;
+                }
                 if (call.term() > term) {
                     term = call.term();
                     vote = 0;
@@ -111,11 +133,19 @@ final class PaperRaft implements AdapterLines {
             } else if (verb.equals("timeout")) {
                 campaign();
             }
-            while (applied < Math.min(commit, last())) {
-                applied = bug == Bug.APPLIES_ONLY_NEWEST ? commit : applied + 1;
-                output.add("apply " + applied + " " + log.get(applied).value());
-            }
+            apply();
             output.add("state " + role + " " + term + " " + vote + " " + commit + " 0" + termsOf(log));
+        }
+
+        void apply() {
+            boolean follows = !role.equals("leader");
+            while (applied < Math.min(commit, last()) && !(bug == Bug.FOLLOWERS_NEVER_APPLY && follows)) {
+                applied = bug == Bug.APPLIES_ONLY_NEWEST ? commit : applied + 1;
+                boolean skips = bug == Bug.ALL_SKIP_FIRST_WRITE || (bug == Bug.FOLLOWERS_SKIP_FIRST_WRITE && follows);
+                if (applied > 1 || !skips) {
+                    output.add("apply " + applied + " " + log.get(applied).value());
+                }
+            }
         }
 
         int last() {
@@ -131,8 +161,13 @@ final class PaperRaft implements AdapterLines {
         }
 
         void send(int to, String words, Consumer<Server> effect) {
+            send(to, words, effect, List.copyOf(log));
+        }
+
+        void send(int to, String words, Consumer<Server> effect, List<Entry> disk) {
             output.add("send " + calls.size() + " " + to + " " + term + " " + words);
-            calls.add(new Call(bug == Bug.COUNTS_OLD_REPLIES && words.startsWith("vote-reply") ? -1 : term, effect));
+            calls.add(new Call(
+                    bug == Bug.COUNTS_OLD_REPLIES && words.startsWith("vote-reply") ? -1 : term, effect, disk));
         }
 
         void campaign() {
@@ -181,6 +216,7 @@ final class PaperRaft implements AdapterLines {
                 return;
             }
             int end = previous + entries.size() - 1;
+            List<Entry> before = List.copyOf(log);
             for (int index = previous + 1; index <= end; index++) {
                 Entry entry = entries.get(index - previous);
                 if (index > last() || !log.get(index).equals(entry) || bug == Bug.ALWAYS_TRUNCATES) {
@@ -188,12 +224,13 @@ final class PaperRaft implements AdapterLines {
                     log.add(entry);
                 }
             }
-            commit = Math.max(commit, Math.min(leaderCommit, end));
-            send(leader, "append-reply true " + end, server -> server.onReply(id, end + 1, end));
+            commit = Math.max(bug == Bug.LOWERS_COMMIT ? 0 : commit, Math.min(leaderCommit, end));
+            List<Entry> disk = bug == Bug.ACKNOWLEDGES_BEFORE_SYNC ? before : List.copyOf(log);
+            send(leader, "append-reply true " + end, server -> server.onReply(id, end + 1, end), disk);
         }
 
         void onReply(int peer, int nextIndex, int matchIndex) {
-            if (!role.equals("leader")) {
+            if (!role.equals("leader") || (bug == Bug.NEVER_BACKS_UP && nextIndex < next[peer])) {
                 return;
             }
             next[peer] = nextIndex;
@@ -202,7 +239,7 @@ final class PaperRaft implements AdapterLines {
                     && peers().filter(each -> match[each] >= matchIndex).count() >= servers.size() / 2) {
                 commit = Math.max(commit, matchIndex);
             }
-            if (nextIndex <= last()) {
+            if (nextIndex <= last() || bug == Bug.ECHOES_FOR_EVER) {
                 replicate(peer);
             }
         }

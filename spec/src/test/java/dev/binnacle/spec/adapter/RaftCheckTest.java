@@ -32,11 +32,12 @@ class RaftCheckTest {
         return new RaftCheck(command, folder.resolve("raft.html"), false, console::add);
     }
 
-    private CheckReport check(PaperRaft.Bug bug, int runCount) throws IOException {
-        return checkOf("paper")
-                .search(
-                        new AdaptedRaft(new PaperRaft(bug)),
-                        LongStream.rangeClosed(1, runCount).iterator());
+    private CheckReport check(PaperRaft.Bug bug, int runCount, String... acceptedRules) throws IOException {
+        RaftCheck check = checkOf("paper");
+        check.accept(AcceptedRules.of(List.of(acceptedRules)));
+        return check.search(
+                PaperRaft.with(bug, acceptedRules),
+                LongStream.rangeClosed(1, runCount).iterator());
     }
 
     /** The shell commands answer each request for a member; {@code $n} counts the clusters. */
@@ -53,6 +54,11 @@ class RaftCheckTest {
 
         assertThat(report.exitCode()).as("%s", console).isZero();
         assertThat(report.junitXml()).containsPattern("PASSED: 100 runs.* elections, [1-9]\\d* truncations");
+        assertThat(console)
+                .last()
+                .asString()
+                .contains("Not judged", "no line 'machine'")
+                .doesNotContain("'crash'");
     }
 
     @Tag("full")
@@ -62,7 +68,8 @@ class RaftCheckTest {
         "LAST_ENTRY_NOT_STORED, Entries must be on disk",
         "ALWAYS_TRUNCATES, deletes entries only from one on that conflicts",
         "COUNTS_OLD_REPLIES, must have voted for the candidate in this term",
-        "APPLIES_ONLY_NEWEST, has skipped entry"
+        "FOLLOWERS_SKIP_FIRST_WRITE, has skipped entry",
+        "ACKNOWLEDGES_BEFORE_SYNC, Entries must be on disk"
     })
     void a_bug_ends_as_a_page_with_its_rule_and_a_script_that_repeats_it(PaperRaft.Bug bug, String rule)
             throws IOException {
@@ -73,11 +80,65 @@ class RaftCheckTest {
         assertThat(folder.resolve("raft.html")).content().contains(rule);
         Script script = Script.parse(Files.readString(folder.resolve("raft.script")));
         assertThat(script.steps()).hasSizeLessThanOrEqualTo(40);
-        assertThat(ScriptRun.of(new AdaptedRaft(new PaperRaft(bug)), script).hasFailed())
-                .isTrue();
-        assertThat(ScriptRun.of(new AdaptedRaft(new PaperRaft(PaperRaft.Bug.NONE)), script)
-                        .hasFailed())
+        assertThat(ScriptRun.of(PaperRaft.with(bug), script).hasFailed()).isTrue();
+        assertThat(ScriptRun.of(PaperRaft.with(PaperRaft.Bug.NONE), script).hasFailed())
                 .isFalse();
+    }
+
+    @Tag("full")
+    @Test
+    void a_stall_ends_as_a_short_script_and_a_page_with_the_steps_that_repeat() throws IOException {
+        CheckReport report = check(PaperRaft.Bug.NEVER_BACKS_UP, 5);
+
+        assertThat(report.exitCode()).as("%s", console).isEqualTo(ExitCodes.FAILURE);
+        assertThat(console).anyMatch(line -> line.startsWith("STUCK: A"));
+        assertThat(folder.resolve("raft.html")).content().contains("The marked steps repeat");
+        Script script = Script.parse(Files.readString(folder.resolve("raft.script")));
+        assertThat(script.steps()).hasSizeLessThan(20);
+        assertThat(ScriptRun.of(PaperRaft.with(PaperRaft.Bug.NEVER_BACKS_UP), script)
+                        .page()
+                        .stepCount())
+                .isLessThan(80);
+        assertThat(ScriptRun.of(PaperRaft.with(PaperRaft.Bug.NONE), script).hasFailed())
+                .isFalse();
+    }
+
+    @Tag("full")
+    @Test
+    void each_exception_is_one_finding_whatever_its_numbers() throws IOException {
+        assertThat(check(PaperRaft.Bug.TWO_ASSERTIONS, 10).junitXml())
+                .contains("failures=\"2\"", "term N at a leader", "term N is old");
+    }
+
+    @Tag("full")
+    @Test
+    void an_accepted_rule_is_listed_and_fails_no_check() throws IOException {
+        assertThat(check(PaperRaft.Bug.LOWERS_COMMIT, 10).junitXml())
+                .contains("failures=\"1\"", "--accept commit-index-grows");
+
+        CheckReport report = check(PaperRaft.Bug.LOWERS_COMMIT, 10, "commit-index-grows");
+
+        assertThat(report.exitCode()).as("%s", console).isZero();
+        assertThat(console).last().asString().contains("PASSED", "Accepted: commit-index-grows");
+    }
+
+    @Tag("full")
+    @Test
+    void the_harm_of_an_accepted_rule_fails_the_check() throws IOException {
+        CheckReport report = check(PaperRaft.Bug.LAST_ENTRY_NOT_STORED, 20, "durable-entries");
+
+        assertThat(report.exitCode()).as("%s", console).isEqualTo(ExitCodes.FAILURE);
+        assertThat(report.junitXml()).contains("HARM: Entries must be on disk", "its harm cannot be");
+    }
+
+    @Tag("full")
+    @Test
+    void a_process_that_dies_at_an_assertion_is_harm_with_a_shrunk_run() throws IOException {
+        CheckReport report = checkShell("[ $verb != timeout ] || { echo 'raft.c:7: Assertion failed.' >&2; exit 134; };"
+                + " echo state follower 0 0 0 0 0");
+
+        assertThat(report.exitCode()).as("%s", console).isEqualTo(ExitCodes.FAILURE);
+        assertThat(report.junitXml()).contains("HARM", "raft.c:7: Assertion failed.", "This run of 1 step");
     }
 
     @Test

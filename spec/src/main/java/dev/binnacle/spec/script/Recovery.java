@@ -1,0 +1,254 @@
+package dev.binnacle.spec.script;
+
+import dev.binnacle.raft.RoleName;
+import dev.binnacle.spec.page.RunEvent;
+import dev.binnacle.spec.script.ScriptedNetwork.Packet;
+import dev.binnacle.spec.script.Step.Verb;
+import dev.binnacle.spec.script.Trial.Move;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Lets the faults of a run stop for a group of members, until they reach a {@link RecoveryGoal}. Earlier messages are
+ * lost, and new ones within the group arrive in order. In each round, the leaders send heartbeats, and one member that
+ * hears no leader times out. A member that hears one never does, because a needless election can hide a stall.
+ */
+final class Recovery {
+    /** A leader may need further rounds for each entry: to go back to it, and to send it. */
+    private static final int ROUND_COUNT_MIN = 150;
+
+    private static final int ROUNDS_PER_ENTRY = 4;
+    private static final int DELIVERIES_PER_EXCHANGE_MAX = 1_000;
+
+    /** Timers fire between these exchanges, and may end them. */
+    private static final int UNENDED_EXCHANGE_COUNT_MAX = 5;
+
+    /** Not every heartbeat timer concerns every follower, so the patience doubles with each new leader. */
+    private static final int SILENT_ROUND_COUNT_MAX = 32;
+
+    /** So many are enough to recognize a stall that a longer run has shown. */
+    private static final int IDLE_ROUND_COUNT = 12;
+
+    private final Trial trial;
+    private final DrivenCluster cluster;
+    private final List<DrivenMember> group;
+    private final RecoveryGoal goal;
+    private final int firstMoveId;
+    private final Rounds rounds = new Rounds();
+    private final Rounds deliveries = new Rounds();
+
+    /** The round in which each member has last heard a leader or timed out, by its number. */
+    private final int[] heardIn = new int[Step.MEMBER_COUNT_MAX + 1];
+
+    private int round;
+    private int patience = 1;
+    private long termOfLeader = -1;
+    private int unendedExchangeCount;
+    private int idleRoundCount;
+    private long sumOfIndexes;
+
+    private Recovery(Trial trial, List<DrivenMember> group) {
+        this.trial = trial;
+        this.cluster = trial.cluster();
+        this.group = group;
+        this.goal = new RecoveryGoal(trial, group);
+        this.firstMoveId = trial.nextId();
+    }
+
+    /** Takes the step {@code recover}: first for the majority that it names, if any, and then for all members. */
+    static Optional<Stall> play(Trial trial, Step step) {
+        DrivenCluster cluster = trial.cluster();
+        List<DrivenMember> all = List.copyOf(cluster.members());
+        all.forEach(member -> trial.tryStep(Step.of(Verb.RELEASE, member.number())));
+        List<DrivenMember> majority = all.stream()
+                .filter(member -> step.members().contains(member.number()))
+                .toList();
+        boolean hasChanged = Stream.of(Verb.ADD_VOTER, Verb.ADD_LEARNER, Verb.PROMOTE, Verb.REMOVE)
+                .anyMatch(verb -> cluster.countOf(verb) > 0); // the members may then disagree on what a majority is
+        Optional<Stall> stall = majority.isEmpty() || majority.size() == all.size() || hasChanged
+                ? Optional.empty()
+                : new Recovery(trial, majority).play();
+        return stall.or(() -> new Recovery(trial, all).play());
+    }
+
+    /** The step for the smallest majority that has the first of these members. */
+    static Step stepFor(ClusterSettings settings, List<Integer> preferred) {
+        int count = settings.voterCount();
+        List<Integer> majority = Stream.concat(
+                        preferred.stream(), IntStream.rangeClosed(1, count).boxed())
+                .filter(number -> number <= count)
+                .distinct()
+                .limit(preferred.isEmpty() ? 0 : count / 2 + 1)
+                .sorted()
+                .toList();
+        return new Step(Verb.RECOVER, majority, List.of());
+    }
+
+    static boolean isMajorityOrEmpty(List<Integer> members, ClusterSettings settings) {
+        return members.isEmpty() || 2 * Set.copyOf(members).size() > settings.voterCount();
+    }
+
+    private Optional<Stall> play() {
+        if (hasEnded()) {
+            return Optional.empty();
+        }
+        cluster.recorder()
+                .add(
+                        RunEvent.Kind.FAULT,
+                        RunEvent.CLUSTER,
+                        () -> "The faults stop for " + names() + ": from here on, all their new messages arrive");
+        long lastIndex = group.stream()
+                .mapToLong(member -> member.position().lastIndex())
+                .max()
+                .orElseThrow();
+        long roundCount = ROUND_COUNT_MIN + ROUNDS_PER_ENTRY * Math.min(lastIndex, RunSearch.STEPS_PER_RUN);
+        for (round = 1; round <= roundCount; round++) {
+            int firstMove = trial.moves().size();
+            if (playRound() || hasEnded()) {
+                return Optional.empty();
+            } else if (unendedExchangeCount >= (trial.expects(Stall.Symptom.STORM) ? 1 : UNENDED_EXCHANGE_COUNT_MAX)) {
+                return Optional.of(storm());
+            }
+            rounds.add(shapeFrom(firstMove), cluster.recorder().events().size());
+            if (isIdle()) {
+                Stall early = goal.stall(leader(), "after " + round + " rounds", Optional.empty());
+                if (trial.expects(early.symptom())) {
+                    return Optional.of(early);
+                }
+            }
+        }
+        if (oldestPacket().isPresent()) {
+            return Optional.of(storm());
+        }
+        String extent = "after " + roundCount + " rounds of timers without faults among " + names();
+        return Optional.of(goal.stall(leader(), extent, rounds.repetition()));
+    }
+
+    /** Whether this round is the last of a few in which no log has grown and nothing was committed. */
+    private boolean isIdle() {
+        long sum = group.stream()
+                .map(DrivenMember::position)
+                .mapToLong(at -> at.lastIndex() + at.commitIndex())
+                .sum();
+        idleRoundCount = sum == sumOfIndexes ? idleRoundCount + 1 : 0;
+        sumOfIndexes = sum;
+        return idleRoundCount == IDLE_ROUND_COUNT && oldestPacket().isEmpty();
+    }
+
+    private Stall storm() {
+        String detail = names() + " exchange more than " + DELIVERIES_PER_EXCHANGE_MAX
+                + " messages without a timer, again and again, so their progress is not judged";
+        return new Stall(Stall.Symptom.STORM, detail, deliveries.repetition());
+    }
+
+    private String names() {
+        return group.size() == cluster.members().size()
+                ? "all members"
+                : group.stream()
+                        .map(member -> "m" + member.number())
+                        .collect(Collectors.joining(", "))
+                        .replaceFirst(", (?=[^,]*$)", " and ");
+    }
+
+    private boolean hasEnded() {
+        return trial.hasEnded() || !cluster.obstacleTo(Step.of(Verb.TIMEOUT, 1)).isEmpty();
+    }
+
+    /** Returns whether the goal is reached, and no message is left. */
+    private boolean playRound() {
+        leader().ifPresent(goal::ask);
+        if (exchange() && isReached()) {
+            return true;
+        }
+        for (DrivenMember member : group) {
+            if (member.isLeader()) {
+                heardIn[member.number()] = round;
+                trial.tryStep(Step.of(Verb.TIMEOUT, member.number()));
+            }
+        }
+        if (!exchange()) {
+            return false;
+        } else if (isReached()) {
+            return true;
+        }
+        timeOutOne();
+        return exchange() && isReached();
+    }
+
+    private boolean isReached() {
+        return leader().filter(goal::isReached).isPresent();
+    }
+
+    private Optional<DrivenMember> leader() {
+        return group.stream()
+                .filter(DrivenMember::isLeader)
+                .max(Comparator.comparingLong(member -> member.position().term()));
+    }
+
+    private void timeOutOne() {
+        Optional<DrivenMember> leader = leader();
+        if (leader.isPresent() && leader.get().position().term() != termOfLeader) {
+            termOfLeader = leader.get().position().term();
+            patience = Math.min(2 * patience, SILENT_ROUND_COUNT_MAX);
+        }
+        group.stream()
+                .filter(member -> !member.isLeader())
+                .min(Comparator.comparingInt(member -> heardIn[member.number()]))
+                .filter(member -> leader.isEmpty() || round - heardIn[member.number()] >= patience)
+                .ifPresent(member -> {
+                    heardIn[member.number()] = round;
+                    trial.tryStep(Step.of(Verb.TIMEOUT, member.number()));
+                });
+    }
+
+    /** Returns whether the messages have ended. */
+    private boolean exchange() {
+        for (int count = 0; count < DELIVERIES_PER_EXCHANGE_MAX; count++) {
+            Packet packet = oldestPacket().orElse(null);
+            if (packet == null || hasEnded()) {
+                return true;
+            }
+            trial.tryStep(cluster.network().stepFor(Verb.DELIVER, packet));
+            DrivenMember.Position sender = cluster.member(packet.from()).position();
+            DrivenMember.Position receiver = cluster.member(packet.to()).position();
+            if (sender.role() == RoleName.LEADER
+                    && sender.term() == receiver.term()
+                    && receiver.role() != RoleName.CANDIDATE
+                    && receiver.role() != RoleName.PRE_CANDIDATE) {
+                heardIn[packet.to()] = round;
+            }
+            if (unendedExchangeCount == 0) {
+                deliveries.add(
+                        List.of(packet.from(), packet.to(), packet.kind()),
+                        cluster.recorder().events().size());
+            }
+        }
+        unendedExchangeCount++;
+        return false;
+    }
+
+    private Optional<Packet> oldestPacket() {
+        for (Packet packet : cluster.network().packets()) {
+            if (packet.origin() >= firstMoveId && group.contains(cluster.member(packet.to()))) {
+                return Optional.of(packet);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private List<Object> shapeFrom(int firstMove) {
+        List<Object> shape = new ArrayList<>();
+        for (Move move : trial.moves().subList(firstMove, trial.moves().size())) {
+            shape.add(List.of(
+                    move.step().verb(), move.step().members(), move.step().kind()));
+        }
+        group.forEach(member -> shape.add(member.position().role()));
+        return shape;
+    }
+}

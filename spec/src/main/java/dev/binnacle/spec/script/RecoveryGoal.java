@@ -1,0 +1,171 @@
+package dev.binnacle.spec.script;
+
+import dev.binnacle.spec.script.Step.Verb;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.stream.IntStream;
+
+/**
+ * The client of a group that has no more faults. All members must apply its write, and then answer its reads. It asks
+ * again only when a real client would have to, because further requests can hide that a Raft is stuck.
+ */
+final class RecoveryGoal {
+    /** The second read begins while the first is open. */
+    private static final int READS_PER_MEMBER = 2;
+
+    /** @param isOwed whether the member leads or has passed the read on; other members need not serve reads */
+    private record Read(int count, int member, boolean isOwed) {}
+
+    private final Trial trial;
+    private final DrivenCluster cluster;
+    private final List<DrivenMember> group;
+    private final List<Read> reads = new ArrayList<>();
+    private final Set<Integer> timedOut = new HashSet<>();
+    private int firstWrite;
+    private long termOfWrite = -1;
+    private boolean isAppended;
+
+    RecoveryGoal(Trial trial, List<DrivenMember> group) {
+        this.trial = trial;
+        this.cluster = trial.cluster();
+        this.group = group;
+        this.firstWrite = cluster.countOf(Verb.PROPOSE) + 1;
+    }
+
+    /** Makes the requests that are due. */
+    void ask(DrivenMember leader) {
+        DrivenMember.Position at = leader.position();
+        boolean isNewTerm = at.term() != termOfWrite;
+        if (laggard(leader).isPresent()) {
+            if (isNewTerm || !isAppended || (indexOfWrite() == 0 && at.commitIndex() >= at.lastIndex())) {
+                propose(leader);
+            }
+        } else if (isNewTerm) { // a leader may need a write of its own term before it serves reads
+            restart();
+            propose(leader);
+        } else if (reads.isEmpty() && cluster.raft().offers(Verb.READ)) {
+            if (earlierRead(leader).isEmpty()) { // a new read would complete it too
+                read(leader);
+            }
+        } else {
+            openRead(leader).ifPresent(this::fireTimerFor);
+        }
+    }
+
+    private void restart() {
+        firstWrite = cluster.countOf(Verb.PROPOSE) + 1;
+        isAppended = false;
+        reads.clear();
+    }
+
+    private void propose(DrivenMember leader) {
+        DrivenMember.Position before = leader.position();
+        trial.tryStep(Step.of(Verb.PROPOSE, leader.number()));
+        termOfWrite = before.term();
+        isAppended = leader.position().lastIndex() > before.lastIndex();
+    }
+
+    /** A follower that has passed no read on may wait for its own timer to repeat a lost request. It gets that once. */
+    private void fireTimerFor(Read open) {
+        if (reads.stream().noneMatch(read -> read.member() == open.member() && read.isOwed())
+                && timedOut.add(open.member())) {
+            trial.tryStep(Step.of(Verb.TIMEOUT, open.member()));
+            restart();
+        }
+    }
+
+    private void read(DrivenMember leader) {
+        for (DrivenMember member : membersOf(leader)) {
+            for (int i = 0; i < READS_PER_MEMBER; i++) {
+                int packetCount = cluster.network().packets().size();
+                trial.tryStep(Step.of(Verb.READ, member.number()));
+                boolean isOwed =
+                        member.isLeader() || cluster.network().packets().size() > packetCount;
+                reads.add(new Read(cluster.countOf(Verb.READ), member.number(), isOwed));
+            }
+        }
+    }
+
+    private List<DrivenMember> membersOf(DrivenMember leader) {
+        return group.stream().filter(member -> leader.knows(member.number())).toList();
+    }
+
+    /** Of the first of the new writes that is committed; 0 if none is. */
+    private long indexOfWrite() {
+        return IntStream.rangeClosed(firstWrite, cluster.countOf(Verb.PROPOSE))
+                .mapToLong(cluster::indexOfWrite)
+                .filter(index -> index > 0)
+                .min()
+                .orElse(0);
+    }
+
+    private Optional<DrivenMember> laggard(DrivenMember leader) {
+        long index = indexOfWrite();
+        return index == 0
+                ? Optional.of(leader)
+                : membersOf(leader).stream()
+                        .filter(member -> member.position().appliedIndex() < index)
+                        .findFirst();
+    }
+
+    /** A read from the time of the faults, which this leader has begun and not answered. */
+    private OptionalInt earlierRead(DrivenMember leader) {
+        return reads.isEmpty() && !cluster.raft().accepts(Stall.Symptom.NO_REPETITION.words())
+                ? cluster.readsOfLeader(leader.position().term())
+                        .filter(count -> !cluster.hasAnswered(count))
+                        .findFirst()
+                : OptionalInt.empty();
+    }
+
+    /** If one follower serves reads, all must. */
+    private Optional<Read> openRead(DrivenMember leader) {
+        boolean followersServe =
+                reads.stream().anyMatch(read -> read.member() != leader.number() && cluster.hasAnswered(read.count()));
+        return reads.stream()
+                .filter(read -> (read.isOwed() || followersServe) && !cluster.hasAnswered(read.count()))
+                .findFirst();
+    }
+
+    boolean isReached(DrivenMember leader) {
+        return laggard(leader).isEmpty()
+                && (!cluster.raft().offers(Verb.READ)
+                        || (!reads.isEmpty() && openRead(leader).isEmpty()));
+    }
+
+    /** What is missing, if the goal is not reached. */
+    Stall stall(Optional<DrivenMember> leader, String extent, Optional<Stall.Repetition> repetition) {
+        BiFunction<Stall.Symptom, String, Stall> stall =
+                (symptom, lack) -> new Stall(symptom, extent + ", " + lack, repetition);
+        if (leader.isEmpty()) {
+            return stall.apply(Stall.Symptom.NO_LEADER, "no member leads");
+        }
+        long index = indexOfWrite();
+        DrivenMember member = laggard(leader.get()).orElse(null);
+        OptionalInt earlier = earlierRead(leader.get());
+        if (member == null && earlier.isPresent()) {
+            return stall.apply(
+                    Stall.Symptom.NO_REPETITION,
+                    "m" + leader.get().number() + " has not answered read " + earlier.getAsInt());
+        } else if (member == null) {
+            return stall.apply(
+                    Stall.Symptom.NO_ANSWER,
+                    openRead(leader.get())
+                            .map(read -> "m" + read.member() + " has not answered read " + read.count())
+                            .orElse("no leader stays for a read"));
+        }
+        DrivenMember.Position at = member.position();
+        String state = "m" + member.number() + " is a " + Step.wordOf(at.role()) + " in term " + at.term()
+                + " with last index " + at.lastIndex() + " and commit index " + at.commitIndex();
+        if (index == 0) {
+            return stall.apply(Stall.Symptom.NO_COMMIT, state + ", and no member has applied the write");
+        }
+        return stall.apply(
+                at.commitIndex() < index ? Stall.Symptom.NO_CATCH_UP : Stall.Symptom.NO_APPLY,
+                state + ", and has not applied the new write of entry " + index);
+    }
+}

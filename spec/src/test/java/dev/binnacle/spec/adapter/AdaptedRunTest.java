@@ -1,0 +1,66 @@
+package dev.binnacle.spec.adapter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.spec.script.Script;
+import dev.binnacle.spec.script.ScriptRun;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Single scripts on the Raft of the paper, with and without a bug. */
+class AdaptedRunTest {
+    private static final String TWO_WRITES = "timeout m1;settle;propose m1;settle;propose m1;settle;timeout m1;settle;";
+
+    private static ScriptRun run(PaperRaft.Bug bug, String steps, String... acceptedRules) {
+        return ScriptRun.of(PaperRaft.with(bug, acceptedRules), Script.parse(steps.replace(';', '\n')));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "FOLLOWERS_SKIP_FIRST_WRITE | " + TWO_WRITES + " | m2 has skipped entry 1",
+                "APPLIES_ONLY_NEWEST | timeout m1;settle;propose m1;propose m1;settle;recover | has skipped entry 1",
+                "ALL_SKIP_FIRST_WRITE | " + TWO_WRITES + " | has skipped entry 1, where m1 has proposed write 1",
+                "NO_REPLAY | " + TWO_WRITES
+                        + "crash m2;recover | m2 has not applied write 1 of entry 1 since its restart",
+                "FOLLOWERS_NEVER_APPLY | recover | A member never applies a committed write",
+                "IGNORES_WRITES | recover m1 m2 | A new write is never committed",
+                "NEVER_BACKS_UP | timeout m1;settle;propose m1;settle m1 m2;clear;timeout m2;settle m1 m2;recover"
+                        + " | A member never catches up",
+                "ACKNOWLEDGES_BEFORE_SYNC | timeout m1;settle;propose m1;interrupt m2;deliver m1 m2"
+                        + " | Entries must be on disk before they are acknowledged"
+            })
+    void a_script_fails_only_with_its_bug(PaperRaft.Bug bug, String steps, String sentence) {
+        ScriptRun faulty = run(bug, steps);
+        ScriptRun correct = run(PaperRaft.Bug.NONE, steps);
+
+        assertThat(faulty.hasFailed() && !faulty.isUndecided()).isTrue();
+        assertThat(String.join(" ", faulty.sentences())).contains(sentence);
+        assertThat(correct.hasFailed()).as("%s", correct.sentences()).isFalse();
+        assertThat(correct.impossibleStep()).isEmpty();
+    }
+
+    @Tag("full")
+    @Test
+    void messages_that_do_not_end_decide_nothing() {
+        ScriptRun run = run(PaperRaft.Bug.ECHOES_FOR_EVER, "recover");
+
+        assertThat(run.isUndecided()).isTrue();
+        assertThat(run.page().stepCount()).isLessThan(80);
+    }
+
+    @Test
+    void a_minority_need_not_recover() {
+        assertThat(run(PaperRaft.Bug.NONE, "recover m1").impossibleStep()).contains("no majority");
+    }
+
+    @Test
+    void a_durable_state_machine_can_be_accepted() {
+        assertThat(run(PaperRaft.Bug.NO_REPLAY, TWO_WRITES + "crash m2;recover", "replay-after-restart")
+                        .hasFailed())
+                .isFalse();
+    }
+}
