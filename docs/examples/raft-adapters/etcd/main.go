@@ -18,8 +18,9 @@ import (
 )
 
 type member struct {
-	node *raft.RawNode
-	disk *raft.MemoryStorage // all that survives a crash
+	node    *raft.RawNode
+	disk    *raft.MemoryStorage // all that survives a crash
+	machine string              // the values of the applied writes
 }
 
 var (
@@ -27,7 +28,8 @@ var (
 	settings []string
 	voters   *pb.ConfState
 	members  map[uint64]*member
-	messages []*pb.Message // by their ids
+	messages []*pb.Message         // by their ids
+	disks    []*raft.MemoryStorage // of their senders, at the moment of sending
 )
 
 func main() {
@@ -42,7 +44,7 @@ func main() {
 }
 
 func newCluster(words []string) {
-	settings, voters, members, messages = words, &pb.ConfState{}, map[uint64]*member{}, nil
+	settings, voters, members, messages, disks = words, &pb.ConfState{}, map[uint64]*member{}, nil, nil
 	for id := range number(strings.TrimPrefix(words[1], "voters=")) {
 		voters.Voters = append(voters.Voters, id+1)
 	}
@@ -50,7 +52,7 @@ func newCluster(words []string) {
 		members[id] = &member{disk: raft.NewMemoryStorage()}
 		members[id].disk.ApplySnapshot(&pb.Snapshot{Metadata: &pb.SnapshotMetadata{ConfState: voters}})
 	}
-	say("ready read compact")
+	say("ready read compact crash")
 }
 
 // step ignores errors, because a member may refuse any request.
@@ -62,7 +64,12 @@ func step(verb string, id uint64, argument string) {
 	}()
 	m := members[id]
 	switch verb {
+	case "crash":
+		m.disk = disks[number(argument)]
+		fallthrough
 	case "start":
+		snapshot, _ := m.disk.Snapshot()
+		m.machine = string(snapshot.Data)
 		config := raft.Config{ID: id, Storage: m.disk, ElectionTick: 10, HeartbeatTick: 1, MaxInflightMsgs: 16,
 			MaxCommittedSizePerReady: math.MaxUint64, PreVote: slices.Contains(settings, "pre-vote=yes")}
 		if slices.Contains(settings, "batches=yes") {
@@ -82,30 +89,30 @@ func step(verb string, id uint64, argument string) {
 	case "read":
 		m.node.ReadIndex([]byte(argument))
 	case "compact":
-		m.disk.CreateSnapshot(m.node.BasicStatus().Applied, voters, nil)
+		m.disk.CreateSnapshot(m.node.BasicStatus().Applied, voters, []byte(m.machine))
 		m.disk.Compact(m.node.BasicStatus().Applied)
 	}
 	for m.node.HasReady() {
 		m.handle(m.node.Ready())
 	}
+	say("machine", m.machine)
 	m.sayState()
 }
 
 func (m *member) handle(ready raft.Ready) {
 	if !raft.IsEmptySnap(ready.Snapshot) {
 		m.disk.ApplySnapshot(ready.Snapshot)
+		m.machine = string(ready.Snapshot.Data)
 	}
 	if !raft.IsEmptyHardState(ready.HardState) {
 		m.disk.SetHardState(ready.HardState)
 	}
 	m.disk.Append(ready.Entries)
-	for _, message := range ready.Messages {
-		say(append([]any{"send", len(messages), message.GetTo(), message.GetTerm()}, describe(message)...)...)
-		messages = append(messages, proto.Clone(message).(*pb.Message))
-	}
+	m.send(ready.Messages)
 	for _, entry := range ready.CommittedEntries {
 		if len(entry.Data) > 0 {
 			say("apply", entry.GetIndex(), string(entry.Data))
+			m.machine += string(entry.Data) + " "
 		}
 	}
 	for _, read := range ready.ReadStates {
@@ -116,6 +123,22 @@ func (m *member) handle(ready raft.Ready) {
 		if message.GetType() == pb.MsgSnap {
 			m.node.ReportSnapshot(message.GetTo(), raft.SnapshotFinish)
 		}
+	}
+}
+
+func (m *member) send(batch []*pb.Message) {
+	if len(batch) == 0 {
+		return
+	}
+	disk := raft.NewMemoryStorage()
+	snapshot, _ := m.disk.Snapshot()
+	state, _, _ := m.disk.InitialState()
+	disk.ApplySnapshot(snapshot)
+	disk.SetHardState(state)
+	disk.Append(m.entries())
+	for _, message := range batch {
+		say(append([]any{"send", len(messages), message.GetTo(), message.GetTerm()}, describe(message)...)...)
+		messages, disks = append(messages, proto.Clone(message).(*pb.Message)), append(disks, disk)
 	}
 }
 
@@ -143,10 +166,15 @@ func (m *member) sayState() {
 	status := m.node.BasicStatus()
 	role := []string{"follower", "candidate", "leader", "pre-candidate"}[status.RaftState]
 	first, _ := m.disk.FirstIndex()
-	last, _ := m.disk.LastIndex()
 	baseTerm, _ := m.disk.Term(first - 1)
+	say("state", role, status.GetTerm(), status.GetVote(), status.GetCommit(), first-1, baseTerm, terms(m.entries()))
+}
+
+func (m *member) entries() []*pb.Entry {
+	first, _ := m.disk.FirstIndex()
+	last, _ := m.disk.LastIndex()
 	entries, _ := m.disk.Entries(first, last+1, math.MaxUint64)
-	say("state", role, status.GetTerm(), status.GetVote(), status.GetCommit(), first-1, baseTerm, terms(entries))
+	return entries
 }
 
 func terms(entries []*pb.Entry) (text string) {

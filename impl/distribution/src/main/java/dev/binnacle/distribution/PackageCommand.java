@@ -20,7 +20,9 @@ public final class PackageCommand {
             "raft-adapters/pysyncobj_adapter.py",
             "raft-adapters/etcd/main.go",
             "raft-adapters/etcd/go.mod",
-            "raft-adapters/etcd/go.sum");
+            "raft-adapters/etcd/go.sum",
+            "raft-adapters/raft-rs/Cargo.toml",
+            "raft-adapters/raft-rs/src/main.rs");
 
     private PackageCommand() {}
 
