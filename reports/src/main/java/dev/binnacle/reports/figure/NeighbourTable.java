@@ -7,7 +7,6 @@ import dev.binnacle.reports.run.ValidatorResult;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The worst wait of a well-behaved client beside each kind of generated client, on Binnacle and on the newest etcd. */
@@ -51,11 +50,12 @@ final class NeighbourTable {
                     isAtMost(ourMs, OptionalLong.of(TARGET_MS)),
                     isAtMost(ourMs, theirMs))));
         }
-        table.append("\nSeeds: ")
-                .append(ours.stream()
-                        .map(run -> String.valueOf(run.run().identity().seed()))
-                        .distinct()
-                        .collect(Collectors.joining(", ")))
+        List<String> seeds = ours.stream()
+                .map(run -> String.valueOf(run.run().identity().seed()))
+                .distinct()
+                .toList();
+        table.append(seeds.size() == 1 ? "\nThe runs have the seed " : "\nThe runs have the seeds ")
+                .append(String.join(", ", seeds))
                 .append(".\n");
         return new Figure(
                 table.toString(),
