@@ -84,6 +84,11 @@
       <artifactId>binnacle-local-cluster</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>org.tukaani</groupId>
+      <artifactId>xz</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Only for the build. -->
     <dependency>
       <groupId>dev.binnacle</groupId>
@@ -98,6 +103,9 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
+          <excludes>
+            <exclude>**/BundleCompressor*</exclude>
+          </excludes>
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>dev.binnacle.testing</Automatic-Module-Name>
@@ -134,4 +142,35 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>compress-libraries</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <java classname="dev.binnacle.testing.BundleCompressor" classpathref="maven.compile.classpath" fork="true"
+                          failonerror="true" maxmemory="2g">
+                      <arg file="${project.build.directory}/${project.build.finalName}.jar"/>
+                    </java>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

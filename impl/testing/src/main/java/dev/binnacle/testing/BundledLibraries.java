@@ -2,7 +2,10 @@ package dev.binnacle.testing;
 
 import dev.binnacle.testing.spi.ClusterControl;
 import dev.binnacle.testing.spi.ClusterOptions;
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.lang.reflect.InvocationTargetException;
 import java.net.JarURLConnection;
 import java.net.URL;
@@ -12,6 +15,8 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +25,11 @@ import org.jspecify.annotations.Nullable;
  * Relocating the packages instead would break the libraries that have native code.
  */
 final class BundledLibraries extends URLClassLoader {
-    private static final String DIRECTORY = "META-INF/binnacle-testing/";
+    static final String DIRECTORY = "META-INF/binnacle-testing/";
+    static final String XZ_SUFFIX = ".xz";
+    /** In a release, it has most of the jars. */
+    static final String JARS = "binnacle-testing-jars.zip";
+
     private static final String IMPLEMENTATION = "dev.binnacle.testing.cluster.ProxiedCluster";
     private static final ClassLoader APPLICATION = BundledLibraries.class.getClassLoader();
 
@@ -30,21 +39,59 @@ final class BundledLibraries extends URLClassLoader {
         registerAsParallelCapable();
     }
 
-    private BundledLibraries(JarURLConnection bundle) throws IOException {
+    /** @param directory receives the jars of the bundle, until the JVM ends */
+    BundledLibraries(JarURLConnection bundle, Path directory) throws IOException {
         super("binnacle", new URL[] {bundle.getJarFileURL()}, getPlatformClassLoader());
         clearAssertionStatus();
-        Path directory = Files.createTempDirectory("binnacle-libraries");
         directory.toFile().deleteOnExit();
         bundle.setUseCaches(false);
         try (JarFile jar = bundle.getJarFile()) {
             for (JarEntry entry : Collections.list(jar.entries())) {
-                if (entry.getName().startsWith(DIRECTORY) && !entry.isDirectory()) {
-                    Path file = directory.resolve(Path.of(entry.getName()).getFileName());
-                    file.toFile().deleteOnExit();
-                    Files.copy(jar.getInputStream(entry), file);
-                    addURL(file.toUri().toURL());
+                if (isLibrary(entry.getName())) {
+                    add(entry, jar.getInputStream(entry), directory);
                 }
             }
+        }
+        try (InputStream compressed = getResourceAsStream(JARS)) {
+            if (compressed != null) {
+                ZipInputStream jars = new ZipInputStream(new BufferedInputStream(compressed));
+                for (ZipEntry entry = jars.getNextEntry(); entry != null; entry = jars.getNextEntry()) {
+                    add(entry, jars, directory);
+                }
+            }
+        }
+    }
+
+    static boolean isLibrary(String entryName) {
+        return entryName.startsWith(DIRECTORY) && entryName.endsWith(".jar");
+    }
+
+    private void add(ZipEntry library, InputStream content, Path directory) throws IOException {
+        Path file = directory.resolve(Path.of(library.getName()).getFileName());
+        file.toFile().deleteOnExit();
+        Files.copy(content, file);
+        addURL(file.toUri().toURL());
+    }
+
+    /** The jar of XZ is not compressed, so this loader has it, and the application need not. */
+    private InputStream unpack(InputStream compressed) throws IOException {
+        try {
+            return (InputStream) loadClass("org.tukaani.xz.XZInputStream")
+                    .getConstructor(InputStream.class)
+                    .newInstance(new BufferedInputStream(compressed));
+        } catch (ReflectiveOperationException e) {
+            throw new IOException("the jar of binnacle-testing is damaged", e);
+        }
+    }
+
+    /** Also finds what a release has compressed. RocksDB reads its native library through this method. */
+    @Override
+    public @Nullable InputStream getResourceAsStream(String name) {
+        InputStream compressed = super.getResourceAsStream(DIRECTORY + name + XZ_SUFFIX);
+        try {
+            return compressed == null ? super.getResourceAsStream(name) : unpack(compressed);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -59,7 +106,11 @@ final class BundledLibraries extends URLClassLoader {
     private static synchronized ClassLoader loader() throws IOException {
         if (loader == null) {
             URL bundle = APPLICATION.getResource(DIRECTORY);
-            loader = bundle == null ? APPLICATION : new BundledLibraries((JarURLConnection) bundle.openConnection());
+            loader = bundle == null
+                    ? APPLICATION
+                    : new BundledLibraries(
+                            (JarURLConnection) bundle.openConnection(),
+                            Files.createTempDirectory("binnacle-libraries"));
         }
         return loader;
     }
