@@ -15,7 +15,7 @@ verdict() {
     local exit_code=$? minutes=$(((SECONDS - started + 59) / 60))
     kill "${background[@]}" 2>/dev/null || true
     if [ "$stage" != 'done' ]; then
-        echo "FAILED in: $failed_stages$stage (${part:+part $part, }exit $exit_code, ${minutes} min)"
+        echo "FAILED in: $failed_stages$stage (${part:+part $part, }exit $exit_code, ${minutes} min)${EVIDENCE:+; logs and files are in and beside $EVIDENCE}"
     elif [ -n "$failed_stages" ]; then
         echo "FAILED in: ${failed_stages%; } (${minutes} min)${left_out}"
         exit 1

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Sourced by the scripts that start members. Provides a temporary folder and ends all processes with the script.
+# If EVIDENCE names a folder, a failure leaves a copy of the temporary folder there.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/../../../../../.."
 unset ETCDCTL_API ETCDCTL_ENDPOINTS # newer versions of etcdctl warn about the first, and reject the second beside --endpoints
@@ -19,6 +20,7 @@ finish() {
     wait 2>/dev/null || true
     if [ "$exit_code" -ne 0 ]; then tail -n 5 "$work"/*.log 2>/dev/null || true; fi
     for mount in "${mounts[@]}"; do umount "$mount" 2>/dev/null || true; done
+    if [[ $exit_code -ne 0 && -d ${EVIDENCE:-} ]]; then cp -a --one-file-system "$work" "$EVIDENCE/$script" || true; fi
     rm -rf "$work"
     repeat_failure
     exit "$exit_code"
