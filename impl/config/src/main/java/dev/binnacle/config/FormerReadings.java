@@ -50,7 +50,8 @@ final class FormerReadings {
                         + " so, and it is in use. Write it with these quotes");
             } else {
                 warnings.add(flag + " counts as typed, " + typed + ", but earlier releases have read it as \"" + former
-                        + "\". Put the one that your cluster uses in quotes");
+                        + (reading instanceof Date ? "\" in this time zone" : "\"")
+                        + ". Put the one that your cluster uses in quotes");
             }
         });
         Object name = readings.get("name");

@@ -36,11 +36,14 @@ final class FormerToken {
 
     /**
      * Returns the former reading of the token that the peers use. Their ids decide. The hash that they send counts only
-     * if a restore or changes of the members have left no id that follows from any reading.
+     * if a restore or changes of the members have left no id that follows from any reading. Empty peers count only
+     * if no cluster answers, and then one with a former reading is enough, because it cannot follow the others.
      */
     static Optional<String> usedBy(Collection<ClusterMembers> replies, ReplicaConfig.Cluster cluster) {
-        FormerToken peers = new FormerToken(cluster, replies);
-        if (peers.haveIdFrom(cluster.token())) {
+        List<ClusterMembers> running =
+                replies.stream().filter(reply -> !reply.isOfEmptyMember()).toList();
+        FormerToken peers = new FormerToken(cluster, running.isEmpty() ? replies : running);
+        if (!running.isEmpty() && peers.haveIdFrom(cluster.token())) {
             return Optional.empty();
         }
         return cluster.formerTokens().stream()

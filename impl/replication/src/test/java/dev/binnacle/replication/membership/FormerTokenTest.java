@@ -56,6 +56,17 @@ class FormerTokenTest {
     }
 
     @Test
+    void an_empty_peer_of_an_earlier_release_outweighs_empty_peers_but_not_a_cluster() {
+        ClusterMembers earlier = ClusterMembers.ofEmptyMember(new Sender(idFrom("here"), 0, Map.of()));
+        Sender typed = new Sender(idFrom("typed"), 0, Map.of());
+
+        assertThat(FormerToken.usedBy(List.of(earlier, ClusterMembers.ofEmptyMember(typed)), CLUSTER))
+                .contains("here");
+        assertThat(FormerToken.usedBy(List.of(earlier, new ClusterMembers(1, List.of(), 0, typed)), CLUSTER))
+                .isEmpty();
+    }
+
+    @Test
     void a_cluster_with_an_unrelated_token_changes_nothing() {
         assertThat(usedByRunningPeer(idFrom("other"), "other")).isEmpty();
     }
