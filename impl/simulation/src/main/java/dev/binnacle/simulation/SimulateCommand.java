@@ -4,9 +4,9 @@ import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Subcommand;
 import dev.binnacle.simulation.explore.ExplorationBounds;
 import dev.binnacle.simulation.explore.Explorer;
-import dev.binnacle.simulation.scenario.RunEnding;
 import dev.binnacle.simulation.scenario.ScenarioFormat;
 import dev.binnacle.simulation.scenario.SimulationScenario;
+import dev.binnacle.simulation.story.Story;
 import dev.binnacle.spec.adapter.CheckReport;
 import dev.binnacle.spec.adapter.RaftCheck;
 import dev.binnacle.spec.page.RunPage;
@@ -261,7 +261,7 @@ public final class SimulateCommand extends Subcommand {
                     (long) SEEDS_PER_CORE * Runtime.getRuntime().availableProcessors());
             for (SimulationResult result : runInParallel(firstSeed() + runCount, batchCount)) {
                 runCount++;
-                rollbackCount += result.scenario().ending() == RunEnding.DISKS_GO_BACK ? 1 : 0;
+                rollbackCount += result.scenario().story().filter(story -> story.has(Story.Verb.BACK)).isPresent() ? 1 : 0;
                 eventCount += result.statistics().eventCount();
                 if (!result.isOk()) {
                     out().println(result.summary());

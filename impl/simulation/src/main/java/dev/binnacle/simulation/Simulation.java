@@ -6,14 +6,12 @@ import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.FoundedCluster;
 import dev.binnacle.simulation.machine.LostCluster;
 import dev.binnacle.simulation.machine.Machine;
-import dev.binnacle.simulation.machine.RebuiltCluster;
 import dev.binnacle.simulation.machine.ReplicatedState;
-import dev.binnacle.simulation.machine.RestoredCluster;
-import dev.binnacle.simulation.machine.RolledBackCluster;
 import dev.binnacle.simulation.machine.ShadowCores;
 import dev.binnacle.simulation.machine.SimulatedBackup;
 import dev.binnacle.simulation.machine.SimulatedNetwork;
 import dev.binnacle.simulation.machine.SimulationContext;
+import dev.binnacle.simulation.machine.StoryPlayer;
 import dev.binnacle.simulation.machine.Timeline;
 import dev.binnacle.simulation.scenario.ActionType;
 import dev.binnacle.simulation.scenario.RunEnding;
@@ -26,7 +24,6 @@ import dev.binnacle.spec.invariant.InvariantChecker;
 import dev.binnacle.spec.invariant.InvariantViolation;
 import dev.binnacle.statemachine.members.ClusterMember;
 import java.math.BigInteger;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +48,6 @@ public final class Simulation {
     /** The faults of a physical run go on until the promise has been judged under them, which takes less than this. */
     private static final int PROMISE_MS_MAX = 1_000_000;
 
-    private static final int LAST_CALLS_MS = 10_000;
     private static final Pattern MEMBER_ID = Pattern.compile("-?\\d{12,}");
 
     private final SimulationScenario scenario;
@@ -218,10 +214,6 @@ public final class Simulation {
         checkBackup();
         if (scenario.ending() == RunEnding.RECOVERY || scenario.ending() == RunEnding.EXPORT) {
             recoverFromOneMember();
-        } else if (scenario.ending() == RunEnding.RESTORE && !backup.isUsed()) {
-            restoreInAnyOrder();
-        } else if (scenario.ending() == RunEnding.REBUILD || scenario.ending() == RunEnding.REBUILD_EMPTY) {
-            rebuildMajority();
         } else {
             rest.awaitEndOfLeases();
             rest.check();
@@ -231,10 +223,11 @@ public final class Simulation {
                 && !scenario.config().isPhysical()) {
             cluster.clients().onDisturbance();
             FoundedCluster.run(cluster.machines(), scenario, deadlines::pass);
-        } else if (scenario.ending() == RunEnding.DISKS_GO_BACK) {
-            cluster.clients().onDisturbance();
-            RolledBackCluster.run(cluster.machines(), scenario, deadlines::pass);
         }
+        scenario.story().ifPresent(story -> {
+            cluster.clients().onDisturbance();
+            StoryPlayer.playAfter(cluster.machines(), story, scenario, deadlines::pass);
+        });
     }
 
     private void checkBackup() {
@@ -281,43 +274,6 @@ public final class Simulation {
             deadlines.await("the last member does not serve alone", lost::isRecovered);
             lost.check();
         }
-    }
-
-    private void restoreInAnyOrder() {
-        // Their answers are checked against the history that ends here, and one of them may still remove a member.
-        deadlines.pass(LAST_CALLS_MS);
-        List<Machine> machines = cluster.machines();
-        Collection<ClusterMember> members = cluster.members().values();
-        boolean areFounders =
-                machines.size() == scenario.config().members().voterCount() && members.size() == machines.size();
-        if (areFounders
-                && members.stream()
-                        .allMatch(member -> !member.isLearner()
-                                && machines.stream()
-                                                .filter(machine -> machine.hasMet(member.memberId()))
-                                                .count()
-                                        == machines.size() - 1)) {
-            cluster.clients().onDisturbance();
-            RestoredCluster restored = new RestoredCluster(machines, new SimulationRandom(scenario.seed()));
-            restored.begin();
-            deadlines.pass(RestoredCluster.DURATION_MS);
-            restored.finish();
-            deadlines.await("not every member serves the restored data", restored::isRestored);
-        }
-    }
-
-    private void rebuildMajority() {
-        deadlines.pass(LAST_CALLS_MS);
-        cluster.clients().onDisturbance();
-        RebuiltCluster rebuilt = new RebuiltCluster(
-                cluster.machines().subList(0, scenario.config().members().voterCount()));
-        rebuilt.begin();
-        deadlines.await(
-                "the new cluster does not serve",
-                scenario.ending() == RunEnding.REBUILD ? rebuilt::write : rebuilt::serves);
-        deadlines.pass(RebuiltCluster.OFF_MS + LAST_CALLS_MS);
-        rebuilt.switchFormerMembersOff();
-        deadlines.await("the new cluster stays down", rebuilt::serves);
     }
 
     private String memberStates() {

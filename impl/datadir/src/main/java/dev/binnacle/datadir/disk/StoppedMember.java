@@ -208,7 +208,7 @@ public final class StoppedMember implements AutoCloseable {
             // The entries may change the voters, so this is decided for each of them.
             boolean isNext = entry.index() == keySpace.appliedIndex() + 1;
             if (isNext && (entry.index() <= commitIndex || isOnlyVoter())) {
-                apply(entry);
+                apply(entry, keySpace);
             }
         }
         backend.flush();
@@ -223,7 +223,8 @@ public final class StoppedMember implements AutoCloseable {
         return voters.equals(List.of(log.identity().memberId()));
     }
 
-    private void apply(Entry entry) {
+    /** Applies the next entry of a log outside a running member. */
+    public static void apply(Entry entry, KeySpace keySpace) {
         byte[] proposal = ProposalHeader.proposalIn(entry);
         if (proposal.length == 0) {
             keySpace.markApplied(entry.index(), entry.term());

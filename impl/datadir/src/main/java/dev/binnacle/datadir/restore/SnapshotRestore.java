@@ -108,14 +108,20 @@ public final class SnapshotRestore {
             Contents contents, Path directory, BackendConfig config, List<ClusterMember> members, RevisionBump bump)
             throws IOException {
         try (RocksBackend backend = RocksBackend.open(directory, config)) {
-            Copied copied =
-                    bump.followsClock() ? copyProvisionally(contents, backend, bump) : copy(contents, backend, bump);
-            KeySpace keySpace = KeySpace.open(backend, StoreConfig.DEFAULT);
-            keySpace.bootstrap(members);
-            keySpace.markApplied(Math.max(copied.appliedIndex, members.size() + 1L), Math.max(copied.appliedTerm, 1));
+            Copied copied = fill(contents, backend, members, bump);
             backend.flush();
             return copied;
         }
+    }
+
+    /** Makes an empty database that of a restored member. The caller flushes it. */
+    public static Copied fill(Contents contents, StorageBackend backend, List<ClusterMember> members, RevisionBump bump)
+            throws IOException {
+        Copied copied = bump.followsClock() ? copyProvisionally(contents, backend, bump) : copy(contents, backend, bump);
+        KeySpace keySpace = KeySpace.open(backend, StoreConfig.DEFAULT);
+        keySpace.bootstrap(members);
+        keySpace.markApplied(Math.max(copied.appliedIndex, members.size() + 1L), Math.max(copied.appliedTerm, 1));
+        return copied;
     }
 
     private static Copied copyProvisionally(Contents contents, StorageBackend backend, RevisionBump bump)

@@ -1,5 +1,7 @@
 package dev.binnacle.simulation.machine;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.binnacle.etcd.api.ClusterGrpc;
 import dev.binnacle.etcd.api.MemberAddRequest;
 import dev.binnacle.etcd.api.MemberRemoveRequest;
@@ -8,6 +10,13 @@ import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.simulation.scenario.SimulationScenario;
 import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.Result;
+import dev.binnacle.store.command.RangeQuery;
+import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.StoreConfig;
+import dev.binnacle.store.mvcc.View;
+import dev.binnacle.store.storage.MemoryBackend;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +29,8 @@ import java.util.function.LongConsumer;
 public final class FoundedCluster {
     /** Longer than any request of a member that looks for its cluster. */
     private static final int SILENCE_MS = 8_000;
+
+    private static final byte[] KEY = "only in the backup".getBytes(UTF_8);
 
     private final PodSet pods;
     private final List<Machine> machines;
@@ -54,7 +65,6 @@ public final class FoundedCluster {
             cluster.removeAndAdd(healed);
         } else {
             cluster.loseMajorityAndThenAll();
-            new RescuedCluster(cluster.pods, random).run();
         }
     }
 
@@ -87,7 +97,7 @@ public final class FoundedCluster {
         boolean hasPassword = !restores && random.nextBoolean(0.4);
         pods.requireOfServingMembers(view -> !doesBackupObject
                 && !hasOtherData
-                && restores == RestoredCluster.hasKeyOfBackup(view)
+                && restores == hasKeyOfBackup(view)
                 && hasPassword == view.authState().isEnabled());
         for (int i = 0; i < size; i++) {
             Machine machine = pods.add(size, "auto");
@@ -188,6 +198,20 @@ public final class FoundedCluster {
         pods.awaitWrites("after the loss of all volumes", machines);
     }
 
+    private static MemoryBackend backupFor(List<ClusterMember> members) {
+        MemoryBackend contents = new MemoryBackend();
+        contents.append(2, 0, new MvccKeyValue(KEY, 2, 2, 1, KEY, 0));
+        KeySpace keySpace = KeySpace.open(contents, StoreConfig.DEFAULT);
+        keySpace.bootstrap(members);
+        keySpace.markApplied(members.size() + 1L, 1);
+        contents.flush();
+        return contents;
+    }
+
+    private static boolean hasKeyOfBackup(View view) {
+        return view.range(RangeQuery.single(KEY)).result() instanceof Result.Range range && range.count() == 1;
+    }
+
     /** Stands in for the backup, which may speak against a founding, and may be restored. */
     private final class Backup implements InitialData {
         private final Machine machine;
@@ -217,7 +241,7 @@ public final class FoundedCluster {
 
         @Override
         public void restore(List<ClusterMember> members, DataDirRecord record) {
-            machine.dataDir().fill(RestoredCluster.backupFor(members), record);
+            machine.dataDir().fill(backupFor(members), record);
         }
     }
 }

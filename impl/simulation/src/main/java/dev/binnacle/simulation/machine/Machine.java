@@ -315,14 +315,15 @@ public final class Machine {
         dataDir.failCallsUntil(context.events().nowMs() + durationMs);
     }
 
-    /** A removed member is started again, too. */
-    void onDiskBack() {
+    /** Its log and its data volume return from these snapshots. No process may run. */
+    void goBack(SimulatedDataDir.Snapshot ofLog, SimulatedDataDir.Snapshot ofData, SimulationRandom copying) {
         note("gets an earlier snapshot of its disk");
-        isRetired = false;
+        dataDir.goBack(ofLog, ofData, copying);
     }
 
     /** The disks of others have gone back, so this member may have to give up intact files. */
     void allowHealing() {
+        dataDir.allowHealing();
         hasEverLostData = true;
     }
 
@@ -394,6 +395,12 @@ public final class Machine {
     void switchOff() {
         crashFor(0);
         isRetired = true;
+    }
+
+    /** Starts the member without faults, also if it was removed. */
+    void switchOn() {
+        isRetired = false;
+        heal();
     }
 
     /** Opens the files as {@code binnacle export} does. Only after {@link #switchOff}. */

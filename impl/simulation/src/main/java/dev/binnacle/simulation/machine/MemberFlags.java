@@ -127,6 +127,10 @@ final class MemberFlags {
         fixedState = Optional.of(state);
     }
 
+    boolean hasFixedState() {
+        return fixedState.isPresent();
+    }
+
     void setInitialData(InitialData data) {
         initialData = data;
     }

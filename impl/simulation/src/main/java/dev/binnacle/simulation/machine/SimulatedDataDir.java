@@ -3,13 +3,19 @@ package dev.binnacle.simulation.machine;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.binnacle.backend.DurableBackend;
+import dev.binnacle.datadir.disk.StoppedMember;
+import dev.binnacle.raft.Entry;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DiskSpace;
 import dev.binnacle.replication.storage.MemberFiles;
+import dev.binnacle.replication.storage.MemberFiles.Part;
 import dev.binnacle.replication.storage.SmallFile;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.spec.invariant.InvariantViolation;
+import dev.binnacle.spec.invariant.LogContents;
 import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WriteAheadLog;
@@ -96,6 +102,7 @@ final class SimulatedDataDir {
     void wipeDatabase() {
         labels.remove(MemberFiles.Part.DATABASE);
         database = new SimulatedDatabase();
+        isRestored = false;
         hasLostData = true;
     }
 
@@ -165,22 +172,56 @@ final class SimulatedDataDir {
         hasLostData = true; // the cluster may have replaced this data dir
     }
 
-    /** Takes a snapshot of the volume. The result brings it back, once, while no process runs. */
-    Runnable takeSnapshot(SimulationRandom random) {
-        ModelledLog copy = log.copy(random);
-        Volume volume = new Volume(
-                true,
-                copy,
-                new ObservedServer(machine.context(), copy),
-                database.copy(),
-                record,
-                new EnumMap<>(labels));
-        byte[] copiedLineage = lineage;
-        return () -> {
-            unmounted = volume;
-            mount();
-            lineage = copiedLineage;
-        };
+    /** The volume of the log, and that of all other files, at one moment. */
+    record Snapshot(
+            ModelledLog log,
+            SimulatedDatabase database,
+            byte @Nullable [] record,
+            byte @Nullable [] lineage,
+            Map<MemberFiles.Part, byte[]> labels) {}
+
+    Snapshot takeSnapshot(SimulationRandom random) {
+        return new Snapshot(log.copy(random), database.copy(), record, lineage, new EnumMap<>(labels));
+    }
+
+    void goBack(Snapshot ofLog, Snapshot ofData, SimulationRandom random) {
+        wipeLog();
+        log = ofLog.log.copy(random);
+        server = new ObservedServer(machine.context(), log);
+        database = ofData.database.copy();
+        record = ofData.record;
+        lineage = ofData.lineage;
+        labels.compute(MemberFiles.Part.LOG, (part, replaced) -> ofLog.labels.get(part));
+        labels.compute(MemberFiles.Part.DATABASE, (part, replaced) -> ofData.labels.get(part));
+    }
+
+    void loseLineage() {
+        lineage = null;
+    }
+
+    /** The restored data has been used since, so the member may heal like any other. */
+    void allowHealing() {
+        isRestored = false;
+    }
+
+    /** Whether there is a database with members, which the log continues. */
+    boolean isWhole() {
+        return database.contents().appliedIndex() >= Math.max(1, log.confirmed().base().index());
+    }
+
+    /** A copy of the database to which all entries of the log are applied, as a rescue does it. */
+    MemoryBackend withWholeLog() {
+        MemoryBackend copy = database.copy().contents();
+        LogContents contents = log.confirmed();
+        KeySpace keySpace = KeySpace.open(copy, StoreConfig.DEFAULT);
+        long lastTerm = contents.base().term();
+        for (Entry entry : contents.entries()) {
+            if (entry.index() == keySpace.appliedIndex() + 1 && lastTerm == copy.appliedTerm()) {
+                StoppedMember.apply(entry, keySpace);
+            }
+            lastTerm = entry.term();
+        }
+        return copy;
     }
 
     /** Until then, some of the calls with which a member looks at its files or creates them fail. */

@@ -1,5 +1,8 @@
 package dev.binnacle.simulation.scenario;
 
+import dev.binnacle.simulation.story.StoryFamily;
+import java.util.List;
+
 /** What happens to a cluster after it has recovered from the faults of a run. */
 public enum RunEnding {
     /** The leases expire, and the idle cluster is checked. */
@@ -8,16 +11,33 @@ public enum RunEnding {
     RECOVERY,
     /** The same, but the data is always exported first; otherwise that happens in half of the runs. */
     EXPORT,
-    /** The members are restored from a snapshot in any order. A run with a continuous backup rests instead. */
+    /** As {@link #REST}. Then another cluster plays a story with a restore or a rescue. */
     RESTORE,
-    /** A majority begins anew and takes a write, and then the former members return. Only files choose this. */
+    /** The same with a story in which a majority begins anew and takes a write. Only files choose this. */
     REBUILD,
     /** The same without a write. */
     REBUILD_EMPTY,
     /** As {@link #REST}. Then another cluster is founded, unless the run is physical or has a continuous backup. */
     FOUNDING,
-    /** As {@link #REST}. Then the disks of another cluster go back in time. */
+    /** As {@link #REST}. Then another cluster plays a story, in which disks mostly go back in time. */
     DISKS_GO_BACK;
+
+    /** From which stories the ending draws one. */
+    List<StoryFamily> families() {
+        return switch (this) {
+            case REST, RECOVERY, EXPORT, FOUNDING -> List.of();
+            case RESTORE -> List.of(StoryFamily.RESTORES, StoryFamily.RESCUES, StoryFamily.SEQUENCES);
+            case REBUILD -> List.of(StoryFamily.REBUILDS);
+            case REBUILD_EMPTY -> List.of(StoryFamily.EMPTY_REBUILDS);
+            case DISKS_GO_BACK ->
+                List.of(
+                        StoryFamily.VOLUMES,
+                        StoryFamily.LOSSES,
+                        StoryFamily.TIMING,
+                        StoryFamily.MEMBERS,
+                        StoryFamily.SEQUENCES);
+        };
+    }
 
     /** For generated scenarios, and for files that name no ending. */
     static RunEnding ofSeed(long seed) {

@@ -1,0 +1,154 @@
+package dev.binnacle.simulation.machine;
+
+import dev.binnacle.raft.RaftConfig;
+import dev.binnacle.simulation.scenario.SimulationConfig;
+import dev.binnacle.simulation.scenario.SimulationRandom;
+import dev.binnacle.simulation.scenario.SimulationScenario;
+import dev.binnacle.simulation.story.Story;
+import dev.binnacle.spec.invariant.CheckedInvariants;
+import dev.binnacle.spec.invariant.InvariantViolation;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
+
+/** The machines of a story, on a network of their own, and the time in which its client uses them. */
+final class StoryCluster {
+    static final int PROGRESS_MS_MAX = 30_000;
+    private static final int STEP_MS = 150;
+
+    final List<Machine> machines = new ArrayList<>();
+    final SimulationContext context;
+    final SimulationRandom random;
+    final StoryJudge judge;
+    private final Story story;
+    private final SimulationConfig config;
+    private final LongConsumer time;
+    private final Set<Machine> running = new LinkedHashSet<>();
+
+    /** @param time lets so many milliseconds pass */
+    StoryCluster(
+            Story story, SimulationScenario scenario, EventQueue events, Timeline timeline, LongConsumer time) {
+        this.story = story;
+        this.time = time;
+        this.random = new SimulationRandom(~scenario.seed()).split();
+        this.judge = new StoryJudge(events);
+        var members = new SimulationConfig.MemberSettings(
+                story.founderCount(),
+                new RaftConfig.Timing(1, 5, 3),
+                scenario.config().members().limits(),
+                scenario.config().members().usesPreVote(),
+                true);
+        this.config = new SimulationConfig(
+                members, SimulationConfig.NetworkSettings.HEALTHY, SimulationConfig.DiskSettings.HEALTHY, false);
+        ReplicatedState state = new ReplicatedState(CheckedInvariants.NONE);
+        state.end();
+        this.context = new SimulationContext(
+                events,
+                new SimulatedNetwork(events, random.nextLong(), config.network()),
+                state,
+                new SimulatedBackup(scenario.withActions(List.of()), events, state),
+                timeline,
+                ShadowCores.NONE);
+    }
+
+    /** With the state auto, the flags list all members. Otherwise they list those up to this one, as kubeadm's do. */
+    Machine addMachine() {
+        int number = machines.size() + 1;
+        Machine machine = new Machine(number, config, context, random.split(), () -> Optional.of(listedBy(number)));
+        if (story.state().equals("auto")) {
+            machine.flags().fixState("auto");
+        }
+        machine.flags().set("snapshot-count", story.compacts() ? 3 : 10_000);
+        machine.flags().set("snapshot-catchup-entries", story.compacts() ? 1 : 5_000);
+        machines.add(machine);
+        return machine;
+    }
+
+    private List<Integer> listedBy(int number) {
+        int count = machine(number).flags().hasFixedState() ? machines.size() : Math.max(number, story.founderCount());
+        return IntStream.rangeClosed(1, count).boxed().toList();
+    }
+
+    Machine machine(int number) {
+        return machines.get(number - 1);
+    }
+
+    List<Machine> running() {
+        return List.copyOf(running);
+    }
+
+    void stop(Machine machine) {
+        running.remove(machine);
+        machine.switchOff();
+    }
+
+    /** Stops all others. Those of them that run already keep their processes. */
+    void runOnly(Collection<Machine> chosen) {
+        running().stream().filter(machine -> !chosen.contains(machine)).forEach(this::stop);
+        chosen.stream().filter(running::add).forEach(Machine::switchOn);
+    }
+
+    void pass(long durationMs) {
+        time.accept(durationMs);
+    }
+
+    void write(int count) {
+        for (int i = 0; i < count; i++) {
+            List<Machine> open = running.stream().filter(Machine::acceptsCalls).toList();
+            if (!open.isEmpty()) {
+                judge.write(open.get(i % open.size()));
+            }
+            pass(10);
+        }
+        pass(STEP_MS);
+    }
+
+    /** Returns those of the expected machines that have not acknowledged a write and answered a read in time. */
+    List<Machine> awaitService(Collection<Machine> expected, int limitMs) {
+        Set<Machine> served = judge.newRound();
+        for (int passedMs = 0; passedMs < limitMs && !served.containsAll(expected); passedMs += STEP_MS) {
+            boolean isTurnOfAll = passedMs % (8 * STEP_MS) == 0; // a member may lose a write after it has served
+            running.stream()
+                    .filter(machine -> machine.acceptsCalls() && (isTurnOfAll || !served.contains(machine)))
+                    .forEach(judge::write);
+            pass(STEP_MS);
+        }
+        return expected.stream().filter(machine -> !served.contains(machine)).toList();
+    }
+
+    void requireService(Collection<Machine> expected, String occasion) {
+        if (!awaitService(expected, PROGRESS_MS_MAX).isEmpty()) {
+            throw new InvariantViolation("Progress", "not every member serves " + occasion + ": " + hindrances());
+        }
+    }
+
+    List<String> hindrances() {
+        return running.stream()
+                .map(machine -> "m" + machine.number() + " says '" + machine.hindrance() + "'")
+                .toList();
+    }
+
+    /** Crashes, pauses and cut links among the running machines, under writes and reads. */
+    void disturb() {
+        for (int count = random.between(0, 3); count > 0 && !running.isEmpty(); count--) {
+            Machine machine = random.pick(running());
+            int durationMs = random.between(0, 1_500);
+            switch (random.between(0, 3)) {
+                case 0 -> machine.crashFor(durationMs);
+                case 1 -> machine.crashDuringWrite(random.between(1, 5), durationMs);
+                case 2 -> machine.pause(durationMs);
+                default -> context.network().setCut(machine.number(), random.pick(machines).number(), true);
+            }
+            write(random.between(1, 4));
+            running.stream().filter(Machine::acceptsCalls).forEach(each -> judge.read(each, () -> {}));
+            pass(random.between(1, 1_000));
+        }
+        context.network().heal();
+        running.forEach(Machine::heal);
+    }
+}

@@ -1,0 +1,156 @@
+package dev.binnacle.simulation.machine;
+
+import com.google.protobuf.ByteString;
+import dev.binnacle.etcd.api.KVGrpc;
+import dev.binnacle.etcd.api.PutRequest;
+import dev.binnacle.etcd.api.RangeRequest;
+import dev.binnacle.etcd.api.ResponseHeader;
+import dev.binnacle.spec.invariant.InvariantViolation;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * The client of a story. It writes keys of which each is new, reads them all, and judges the answers since the last
+ * deliberate restore. LaterWritesKept: a linearizable read has every write that was acknowledged before it, and a write
+ * follows them. OneDataPerRevision: no two answers have different writes at one revision. NewNumbers: after a restore
+ * for running clients, no answer has a revision or a term that the client has seen before.
+ */
+final class StoryJudge {
+    private static final String KEPT = "LaterWritesKept";
+    private static final RangeRequest ALL_KEYS = RangeRequest.newBuilder()
+            .setKey(ByteString.copyFromUtf8("k"))
+            .setRangeEnd(ByteString.copyFromUtf8("l"))
+            .build();
+
+    private final EventQueue events;
+    private Period period = new Period();
+    private Set<Machine> served = new HashSet<>();
+    private int writeCount;
+    private long seenRevision;
+    private long seenTerm;
+
+    /** From one deliberate restore to the next. An answer counts for the period in which it was asked for. */
+    private static final class Period {
+        final List<String> acknowledged = new ArrayList<>();
+        final Map<Long, String> keysByRevision = new HashMap<>();
+        long acknowledgedRevision;
+        long usedRevision;
+        long usedTerm;
+        boolean judgesWrites = true;
+        boolean judgesReads = true;
+    }
+
+    StoryJudge(EventQueue events) {
+        this.events = events;
+    }
+
+    /** The operator has given up the writes so far, except for these keys. */
+    void onRestore(Collection<String> keptKeys) {
+        period.judgesWrites = false;
+        period.judgesReads = false;
+        period = new Period();
+        period.acknowledged.addAll(keptKeys);
+    }
+
+    /** A leader that has run through the event may show writes that no majority has, until it commits another one. */
+    void ignoreReadsUntilNextWrite() {
+        period.judgesReads = false;
+    }
+
+    /** Until the next restore; see {@link Exemption}. */
+    void suspend() {
+        period.judgesWrites = false;
+        period.judgesReads = false;
+    }
+
+    void requireNewNumbers() {
+        period.usedRevision = seenRevision;
+        period.usedTerm = seenTerm;
+    }
+
+    /** The keys that must stay, the oldest first. */
+    List<String> acknowledgedKeys() {
+        return List.copyOf(period.acknowledged);
+    }
+
+    /** The result collects the machines that acknowledge a write from now on, and then answer a read. */
+    Set<Machine> newRound() {
+        served = new HashSet<>();
+        return served;
+    }
+
+    void write(Machine machine) {
+        String key = "k" + ++writeCount;
+        Period asked = period;
+        long earlierRevision = asked.acknowledgedRevision;
+        Set<Machine> round = served;
+        PutRequest put =
+                PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
+        PodSet.call(machine, KVGrpc.getPutMethod(), put, response -> {
+            long revision = response.getHeader().getRevision();
+            see(machine, asked, response.getHeader());
+            if (asked.judgesWrites) {
+                if (revision <= earlierRevision) {
+                    fail(KEPT, machine, "acknowledges revision " + revision + " after revision " + earlierRevision);
+                }
+                see(machine, revision, key);
+                asked.acknowledged.add(key);
+                asked.acknowledgedRevision = Math.max(asked.acknowledgedRevision, revision);
+                asked.judgesReads = true;
+            }
+            if (!round.contains(machine) && machine.acceptsCalls()) {
+                read(machine, () -> round.add(machine));
+            }
+        });
+    }
+
+    void read(Machine machine, Runnable onAnswer) {
+        Period asked = period;
+        boolean isJudged = asked.judgesReads;
+        int earlierCount = asked.acknowledged.size();
+        PodSet.call(machine, KVGrpc.getRangeMethod(), ALL_KEYS, response -> {
+            see(machine, asked, response.getHeader());
+            if (isJudged && asked.judgesReads) {
+                Set<String> missing = new TreeSet<>(asked.acknowledged.subList(0, earlierCount));
+                response.getKvsList()
+                        .forEach(found -> missing.remove(found.getKey().toStringUtf8()));
+                if (!missing.isEmpty()) {
+                    fail(KEPT, machine, "lacks the acknowledged writes " + missing);
+                }
+                response.getKvsList()
+                        .forEach(found -> see(
+                                machine, found.getModRevision(), found.getKey().toStringUtf8()));
+            }
+            onAnswer.run();
+        });
+    }
+
+    private void see(Machine machine, Period asked, ResponseHeader header) {
+        if (header.getRevision() <= asked.usedRevision || header.getRaftTerm() <= asked.usedTerm) {
+            fail(
+                    "NewNumbers",
+                    machine,
+                    "answers with revision " + header.getRevision() + " in term " + header.getRaftTerm()
+                            + ", but clients have seen revision " + asked.usedRevision + " and term " + asked.usedTerm);
+        }
+        seenRevision = Math.max(seenRevision, header.getRevision());
+        seenTerm = Math.max(seenTerm, header.getRaftTerm());
+    }
+
+    private void see(Machine machine, long revision, String key) {
+        String first = period.keysByRevision.computeIfAbsent(revision, any -> key);
+        if (!first.equals(key)) {
+            fail("OneDataPerRevision", machine, "has " + key + " at revision " + revision + ", and not " + first);
+        }
+    }
+
+    private void fail(String property, Machine machine, String finding) {
+        events.fail(new InvariantViolation(property, "m" + machine.number() + " " + finding));
+    }
+}

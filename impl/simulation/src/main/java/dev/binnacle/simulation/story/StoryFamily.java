@@ -1,0 +1,199 @@
+package dev.binnacle.simulation.story;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The list of all stories. Each family is the product of a few choices. The members are alike, so the first pair that
+ * runs is mostly m1 and m2.
+ */
+public enum StoryFamily {
+    /** The six volumes return from two moments, between which lie one or two elections. */
+    VOLUMES(product(
+            Parts.PASTS,
+            List.of("stop; back"),
+            Parts.VOLUMES,
+            Parts.VOLUMES,
+            Parts.VOLUMES,
+            List.of("; run 12; run 23", "; run 12; write; write; run 13"))),
+    /** A member loses its marks or its disks too, before or after the first pair has run. */
+    LOSSES(concat(
+            product(
+                    Parts.PASTS.subList(2, 4),
+                    List.of("stop; back 00 00 11", "stop; back 00 11 11", "stop; back 11 11 00"),
+                    List.of("; forget 3; run 12", "; forget 1; run 12", "; forget 123; run 12", "; run 12; forget 2"),
+                    List.of("", "; write; write"),
+                    List.of("; run 23", "; run 13", "; run 12; forget 1; run 13", "; run 123")),
+            product(
+                    List.of("found 3 new; snapshot; stop; serve 123; snapshot", "found 3 auto; snapshot; write; snapshot"),
+                    List.of("; stop; back 00 00 11", "; stop; back 11 00 00", "; stop; back 00 00 00"),
+                    Parts.EMPTIED,
+                    Parts.PAIRS),
+            product(
+                    List.of("found 3 new compacting; write; serve 12; write; stop; serve 12; write; stop;"),
+                    List.of("forget 1", "forget 3", "forget 12", "forget 13", "forget 123"),
+                    Parts.PAIRS))),
+    /** Some disks go back while the other members run, or with a tail that was never committed, or among five. */
+    TIMING(concat(
+            product(
+                    Parts.PASTS,
+                    List.of("back 00 -- --", "back -- 01 --", "back 00 00 --", "back -- 00 00", "back 00 -- 01"),
+                    List.of("; run 123", "; run 123; run 12", "; run 23; run 13")),
+            product(
+                    List.of("found 3 new;", "found 3 new compacting;"),
+                    List.of("snapshot; write; tail 3; snapshot; stop; serve 12; snapshot; stop; back"),
+                    List.of("00", "22"),
+                    List.of("00", "11", "22"),
+                    List.of("11", "01", "12"),
+                    List.of("; run 12; run 23", "; run 13; run 12", "; run 23; run 12")),
+            product(
+                    List.of("found 5 new;", "found 5 new compacting;"),
+                    List.of("snapshot; stop; serve 12345; write; snapshot; stop; back 00 00"),
+                    List.of("00 11 11", "00 01 01", "01 01 11", "11 11 11"),
+                    List.of("; run 123; run 345", "; run 123; write; write; run 145; run 234")))),
+    /** The members have changed since a snapshot. */
+    MEMBERS(concat(
+            product(
+                    List.of("found 1 new;", "found 1 new compacting;", "found 1 auto;"),
+                    List.of("snapshot; grow; grow;", "grow; snapshot; grow;"),
+                    List.of("", "stop; serve 123; write;", "empty 1; serve 123;", "empty 2; serve 123;"),
+                    List.of("serve 23; back 00 -- --", "stop; back 00 -- --"),
+                    List.of("; run 123", "; run 1; idle 1", "; run 23; run 12")),
+            product(
+                    List.of("found 3 new;", "found 3 new compacting;", "found 3 auto;"),
+                    List.of("snapshot; remove 3; write; snapshot; stop; back"),
+                    List.of("-- -- 00", "00 -- 00", "00 00 00", "00 11 --", "00 01 00"),
+                    List.of("; run 12; run 23", "; run 13; run 23", "; run 23; run 12")),
+            product(
+                    List.of("found 3 new; snapshot; grow; write; stop; back"),
+                    List.of("00 -- -- --", "00 00 -- --", "00 00 00 --"),
+                    List.of("; run 123; run 234", "; run 12; run 134", "; run 234")),
+            product(
+                    List.of("found 3 new; snapshot; grow; grow; write; stop; back"),
+                    List.of("00 00 -- -- --", "00 -- -- -- --"),
+                    List.of("; run 12", "; run 345", "; run 123")))),
+    /** Each member is restored, emptied or left alone; or all are restored, and one loses its disks. */
+    RESTORES(concat(
+            product(
+                    Parts.BACKED_UP,
+                    List.of("stop; restore"),
+                    List.of("rrr", "rre", "rer", "err", "ree", "ere", "eer", "rr-", "r-r", "-rr"),
+                    List.of("", "for-clients"),
+                    List.of("; run 12; run 23", "; run 12; run 13", "; run 1; run 2")),
+            product(
+                    Parts.BACKED_UP,
+                    List.of("stop; restore"),
+                    List.of("r--", "-r-", "--r", "re-", "r-e", "er-", "-re", "e-r", "-er"),
+                    List.of("; run 12; run 23", "; run 12; run 13")),
+            product(
+                    Parts.BACKED_UP,
+                    List.of("stop; restore rrr", "stop; restore rrr for-clients"),
+                    Parts.EMPTIED,
+                    List.of("; run 12", "; run 2", ""),
+                    Parts.PAIRS),
+            product(
+                    Parts.BACKED_UP,
+                    List.of("restore r--", "restore e--"),
+                    List.of("; run 123; restore -r-", "; run 123; restore -e-", "; run 13; restore -r-"),
+                    List.of("; run 123; restore --r", "; run 12; restore --r", "; run 12; restore --e")))),
+    /** A survivor continues: after a lost majority, after disks have gone back, or while the cluster serves. */
+    RESCUES(concat(
+            product(
+                    List.of("found 3 auto; write;", "found 3 new compacting; write; tail 3;"),
+                    List.of("stop;", "stop; empty 1;", "stop; empty 12;", "stop; empty 12; rescue 1; run 123; stop;"),
+                    List.of("rescue 3"),
+                    List.of("; run 12; run 23", "; run 13", ""),
+                    List.of("; serve 123", "; serve 123; restart 3; restart 1; restart 2")),
+            product(
+                    List.of("found 3 auto; write; rescue 1;", "found 3 auto compacting; write; rescue 1;"),
+                    Parts.RESTARTS),
+            List.of("found 5 auto; write; stop; empty 123; rescue 5; serve 12345; stop; serve 12345"))),
+    /** A majority begins anew, and the former member returns. */
+    REBUILDS(List.of(
+            "found 3 new; stop; empty 12; serve 12; idle 123; serve 12",
+            "found 5 new; stop; empty 123; serve 123; idle 12345; serve 123")),
+    /** The same, but the new cluster has no write by then. */
+    EMPTY_REBUILDS(List.of(
+            "found 3 new; stop; empty 12; idle 12; idle 123; serve 12",
+            "found 5 new; stop; empty 123; idle 123; idle 12345; serve 123")),
+    /** Any procedure follows any other, perhaps after a start with a wrong clock. */
+    SEQUENCES(concat(
+            product(
+                    List.of("found 3 auto; snapshot; write;", "found 3 auto compacting; snapshot; write;"),
+                    Parts.PROCEDURES,
+                    List.of("snapshot; write;"),
+                    Parts.PROCEDURES,
+                    List.of("restart 3; restart 1; restart 2", "run 12; run 23; run 13")),
+            product(
+                    List.of("found 3 auto; snapshot; stop; rescue 1; serve 123; unflag; stop;"),
+                    List.of("", "restore rrr;", "restore rre;", "restore rrr for-clients;"),
+                    List.of("serve 123; reflag;"),
+                    List.of("stop; serve 23; stop; serve 123", "restart 1; restart 2; restart 3")),
+            product(
+                    List.of("found 3 auto; snapshot; write; stop;"),
+                    List.of("restore rrr for-clients;", "restore rrr;", "rescue 3;"),
+                    List.of("clock 3 8; run 12;", "clock 3 8; run 23;", "clock 1 -8; run 123;"),
+                    List.of("run 123; clock 1 0; clock 3 0; serve 123; snapshot; write;"),
+                    List.of("stop; back 11 11 11; rescue 1; serve 123;", "stop; empty 12; rescue 3; serve 123;", ""),
+                    List.of("stop; serve 23; stop; serve 123", "clock 2 -8; serve 123"))));
+
+    private final String texts;
+
+    StoryFamily(List<String> texts) {
+        this.texts = String.join("\n", texts);
+    }
+
+    public List<Story> stories() {
+        return texts.lines().map(Story::parse).toList();
+    }
+
+    public static List<Story> allStories() {
+        return Stream.of(values()).flatMap(family -> family.stories().stream()).toList();
+    }
+
+    @SafeVarargs
+    private static List<String> product(List<String>... choices) {
+        List<String> texts = List.of("");
+        for (List<String> choice : choices) {
+            texts = texts.stream()
+                    .flatMap(head -> choice.stream().map(next -> head + " " + next))
+                    .toList();
+        }
+        return texts;
+    }
+
+    @SafeVarargs
+    private static List<String> concat(List<String>... lists) {
+        List<String> texts = new ArrayList<>();
+        for (List<String> list : lists) {
+            texts.addAll(list);
+        }
+        return texts;
+    }
+
+    /** The choices that several families have. */
+    private static final class Parts {
+        static final List<String> PASTS = product(
+                List.of("found 3 new;", "found 3 new compacting;"),
+                List.of("write; snapshot;"),
+                List.of("stop; serve 123;", "stop; serve 123; stop; serve 123;"),
+                List.of("write; snapshot;"));
+        static final List<String> BACKED_UP = List.of("found 3 new; snapshot; write;", "found 3 auto; snapshot; write;");
+        static final List<String> VOLUMES = List.of("00", "01", "10", "11");
+        static final List<String> PAIRS = List.of("; run 12", "; run 23", "; run 13");
+        static final List<String> EMPTIED = List.of("; run 12; empty 1", "; run 12; empty 2", "; run 12; empty 3");
+        static final List<String> RESTARTS = List.of(
+                "restart 1; restart 2; restart 3; serve 123",
+                "restart 2; restart 1; restart 3; serve 123",
+                "restart 2; restart 3; restart 1; serve 123",
+                "restart 1; write; restart 2; write; run 23; restart 3; serve 123");
+        static final List<String> PROCEDURES = List.of(
+                "empty 2; serve 123;",
+                "stop; restore rrr; serve 123;",
+                "stop; restore rer for-clients; serve 123;",
+                "stop; empty 12; rescue 3; serve 123;",
+                "snapshot; stop; serve 123; write; snapshot; stop; back yy yy zz; run 12; run 23; serve 123;",
+                "snapshot; write; snapshot; stop; back yy zz yz; rescue 2; serve 123;");
+    }
+}
