@@ -72,9 +72,23 @@ class SurvivorRestoreTest {
                 .result();
         restored.close();
         assertThat(((Result.Range) found).count()).isEqualTo(1);
-        assertThat(restore.isOutdated(restored.recovered().hardState().term())).isFalse();
+        assertThat(restore.isOutdated(restored, new SystemClock().wallTimeMs())).isFalse();
         assertThat(data.obstacle().orElseThrow()).contains("which has none");
         assertThat(folder.resolve("data/before-restore/member/kv")).isNotEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "snapshot.db, false", "member:default@2026-03-04T09:15:00Z, false"})
+    void data_nearby_stops_a_founding_unless_the_flags_name_the_data_that_is_meant(
+            String source, boolean stops, @TempDir Path folder) throws Exception {
+        Files.createFile(
+                Files.createDirectories(folder.resolve("old/member/kv")).resolve("CURRENT"));
+        Map<String, String> flags =
+                Map.of("data-dir", folder.toString(), "initial-cluster-state", "auto", "initial-restore", source);
+
+        var data = new InitialRestore(ConfigLoader.load(flags, Map.of()).config(), new SystemClock());
+
+        assertThat(data.otherData().isPresent()).isEqualTo(stops);
     }
 
     private static void appendUncommittedPut(MemberStorage<?> storage) {

@@ -9,13 +9,13 @@ import dev.binnacle.replication.healing.ReplacementRequest;
 import dev.binnacle.replication.membership.Bootstrap;
 import dev.binnacle.replication.membership.SurvivorRestore;
 import dev.binnacle.replication.peer.PeerClient;
+import dev.binnacle.replication.rules.StartRules;
 import dev.binnacle.replication.runtime.Worker;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.MemberStorage;
-import dev.binnacle.replication.storage.StartRules;
 import dev.binnacle.replication.storage.StorageOpener;
 import dev.binnacle.statemachine.members.RestoreClock;
 import dev.binnacle.statemachine.storage.BackendException;
@@ -27,6 +27,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -71,6 +72,7 @@ public final class Member<D extends DurableState> {
     private long runningId; // of the data dir of the newest run; 0 if there was none
     private Duration reopenDelay = REOPEN_DELAY_MIN;
     private boolean hasStarted;
+    private boolean defersRescue; // this survivor runs with its outdated data while the others serve
 
     private enum State {
         /** Opens its files, or finds its cluster and creates them. */
@@ -127,7 +129,8 @@ public final class Member<D extends DurableState> {
         this.application = application;
         this.listener = listener;
         this.worker = new Worker(environment.scheduler().newExecutor("member"), this::onFailure);
-        this.opener = new StorageOpener<>(config, environment.files(), environment.random());
+        this.opener =
+                new StorageOpener<>(config, environment.files(), environment.random(), environment.clock()::wallTimeMs);
         this.peerClient = new PeerClient(
                 environment.network()::openPeerClient, environment.network().addresses(), worker);
     }
@@ -181,14 +184,16 @@ public final class Member<D extends DurableState> {
             restore.resume();
         }
         Optional<MemberStorage<D>> storage = opener.open();
-        if (storage.isPresent()
+        boolean isOutdated = storage.isPresent()
                 && restore != null
-                && restore.isOutdated(storage.get().recovered().hardState().term())) {
-            setOutdatedDataAside(storage.get(), restore);
+                && restore.isOutdated(storage.get(), environment.clock().wallTimeMs());
+        if (isOutdated && !defersRescue) {
+            setOutdatedDataAside(storage.get(), Objects.requireNonNull(restore));
         } else if (storage.isPresent()) {
-            if (restore != null) {
-                LOG.info("--initial-restore has no effect: by its term, this data was restored after that time");
+            if (restore != null && !isOutdated) {
+                LOG.info("--initial-restore has no effect: this data was restored after that time");
             }
+            defersRescue = isOutdated;
             run(storage.get());
         } else {
             then(environment.network().discoverMembers(), this::findCluster);
@@ -206,13 +211,24 @@ public final class Member<D extends DurableState> {
         }
         bootstrap(
                 config,
-                search -> search.awaitTurn(restore, environment.initialData().source()),
+                search -> search.awaitTurn(restore, environment.initialData().source(), () -> defersRescue = true),
                 turn -> {
                     if (turn.isPresent()) {
                         restore.setAside();
                     }
                     attempt(this::open);
                 });
+    }
+
+    private void resumeRescueWhenAlone() {
+        then(peerClient.askForMembers(config.cluster().otherUrls(), PUBLISH_TIMEOUT, true), answers -> {
+            if (answers.clusters().isEmpty()) {
+                defersRescue = false;
+                openAgain();
+            } else {
+                then(worker.sleep(LOOK_INTERVAL), slept -> resumeRescueWhenAlone());
+            }
+        });
     }
 
     private void findCluster(ReplicaConfig found) throws IOException, StartException {
@@ -271,7 +287,11 @@ public final class Member<D extends DurableState> {
         });
     }
 
-    private void run(MemberStorage<D> opened) {
+    private void run(MemberStorage<D> found) throws IOException {
+        SurvivorRestore restore = environment.initialData().fromSurvivor().orElse(null);
+        MemberStorage<D> opened = restore == null || defersRescue
+                ? found
+                : opener.underOrder(found, restore.decidedAt().toEpochMilli());
         MemberStorage<D> storage = opened.backend().needsUnusedTerm()
                 ? opened.withTermAtLeast(RestoreClock.termAt(environment.clock().wallTimeMs()))
                 : opened;
@@ -281,6 +301,10 @@ public final class Member<D extends DurableState> {
         enter(State.RUNNING, false);
         phase.closing = isGraceful -> started.stop(worker, isGraceful);
         then(started.failure(), this::onNodeFailure);
+        if (defersRescue) {
+            LOG.warn("the other members still serve, so this survivor runs until they have --initial-restore too");
+            resumeRescueWhenAlone();
+        }
         then(
                 started.prepare(),
                 prepared -> then(started.connect(), checked -> {
@@ -334,6 +358,18 @@ public final class Member<D extends DurableState> {
     }
 
     private void heal(DataLostException loss, int exitCode) throws IOException, StartException {
+        if (loss.evidence() == DataLostException.Evidence.UNUSED_FILES) {
+            LOG.warn("{}; this member has never used its files, and looks for its cluster again", loss.getMessage());
+            opener.setAside(0, 0, config.cluster().otherUrls());
+            openAgain();
+            return;
+        } else if (loss.evidence() == DataLostException.Evidence.OUTGROWN) {
+            String reason = String.valueOf(loss.getMessage());
+            LOG.error("{}", reason);
+            ClientPort port = application.openWaitingPort(() -> reason);
+            phase.closing = isGraceful -> port.stop(Duration.ZERO);
+            return;
+        }
         Findings files = opener.read();
         Set<URI> urls = peerUrls(loss, files.record());
         if (urls.isEmpty() || config.storage().forcesNewCluster()) {

@@ -19,6 +19,7 @@ final class WaitingPorts implements Bootstrap.Ports {
     // owned by the worker of the member
     private @Nullable ClientPort clientPort;
     private @Nullable Transport peerPort;
+    private @Nullable PeerHandler peerHandler;
 
     WaitingPorts(Application<?> application, PeerPorts network) {
         this.application = application;
@@ -35,8 +36,13 @@ final class WaitingPorts implements Bootstrap.Ports {
 
     @Override
     public void answerPeers(PeerHandler handler) throws StartException {
+        if (peerPort != null && !handler.equals(peerHandler)) {
+            peerPort.close();
+            peerPort = null;
+        }
         if (peerPort == null) {
             peerPort = network.openPeerPort(new WalIdentity(0, 0), handler);
+            peerHandler = handler;
         }
     }
 

@@ -261,7 +261,12 @@ public final class SimulateCommand extends Subcommand {
                     (long) SEEDS_PER_CORE * Runtime.getRuntime().availableProcessors());
             for (SimulationResult result : runInParallel(firstSeed() + runCount, batchCount)) {
                 runCount++;
-                rollbackCount += result.scenario().story().filter(story -> story.has(Story.Verb.BACK)).isPresent() ? 1 : 0;
+                rollbackCount += result.scenario()
+                                .story()
+                                .filter(story -> story.has(Story.Verb.BACK))
+                                .isPresent()
+                        ? 1
+                        : 0;
                 eventCount += result.statistics().eventCount();
                 if (!result.isOk()) {
                     out().println(result.summary());

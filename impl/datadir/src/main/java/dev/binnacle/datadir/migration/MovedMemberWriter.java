@@ -134,7 +134,15 @@ final class MovedMemberWriter {
                 ? config.replica().cluster().otherUrls()
                 : DataDirRecord.urlsOfOthers(members, memberId);
         return new DataDirRecord(
-                id, self == null ? 0 : self.generation(), origin, history, Stage.LABELLING, 0, new TreeMap<>(), urls);
+                id,
+                self == null ? 0 : self.generation(),
+                origin,
+                history,
+                Stage.LABELLING,
+                0,
+                new TreeMap<>(),
+                urls,
+                0);
     }
 
     void writeLog(Path directory) {

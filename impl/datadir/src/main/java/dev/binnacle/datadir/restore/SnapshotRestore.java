@@ -39,6 +39,9 @@ public final class SnapshotRestore {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotRestore.class);
     private static final byte[] NO_BYTES = {};
 
+    /** For a term that a wrong clock has raised: more elections than clients can have seen since the data was saved. */
+    private static final long TERM_BUMP = 10_000;
+
     private SnapshotRestore() {}
 
     /** What is restored. */
@@ -117,7 +120,8 @@ public final class SnapshotRestore {
     /** Makes an empty database that of a restored member. The caller flushes it. */
     public static Copied fill(Contents contents, StorageBackend backend, List<ClusterMember> members, RevisionBump bump)
             throws IOException {
-        Copied copied = bump.followsClock() ? copyProvisionally(contents, backend, bump) : copy(contents, backend, bump);
+        Copied copied =
+                bump.followsClock() ? copyProvisionally(contents, backend, bump) : copy(contents, backend, bump);
         KeySpace keySpace = KeySpace.open(backend, StoreConfig.DEFAULT);
         keySpace.bootstrap(members);
         keySpace.markApplied(Math.max(copied.appliedIndex, members.size() + 1L), Math.max(copied.appliedTerm, 1));
@@ -144,7 +148,8 @@ public final class SnapshotRestore {
                 LOG.warn("the revisions are ahead of the clock, so clients may have seen the next ones; restart them");
             }
             Copied raised = compactAt(RestoredRevision.after(used, wallTimeMs), copied, backend);
-            long term = Math.max(raised.appliedTerm, RestoreClock.termAt(wallTimeMs));
+            long clockTerm = RestoreClock.termAt(wallTimeMs);
+            long term = raised.appliedTerm < clockTerm ? clockTerm : raised.appliedTerm + TERM_BUMP;
             return new Copied(raised.recordCount, raised.revision, raised.appliedIndex, term);
         };
     }

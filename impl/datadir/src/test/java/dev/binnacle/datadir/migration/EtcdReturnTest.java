@@ -82,7 +82,7 @@ class EtcdReturnTest {
         }
         label = new Label(storage.dataDir().id(), HISTORY);
         var record = new DataDirRecord(
-                label.dataDirId(), 0, Origin.RESTORED, HISTORY, Stage.LABELLING, 0, new TreeMap<>(), List.of());
+                label.dataDirId(), 0, Origin.RESTORED, HISTORY, Stage.LABELLING, 0, new TreeMap<>(), List.of(), 0);
         Files.write(DataDir.at(directory).record(), record.encode());
     }
 

@@ -1,12 +1,13 @@
 package dev.binnacle.replication.healing;
 
 import dev.binnacle.raft.ServerIds;
-import dev.binnacle.raft.quorum.Quorum;
 import dev.binnacle.replication.feature.ReplicaContext;
 import dev.binnacle.replication.lineage.Disputes.Dispute;
 import dev.binnacle.replication.lineage.Lineage;
+import dev.binnacle.replication.lineage.LineageGuard;
 import dev.binnacle.replication.peer.PeerRequest;
 import dev.binnacle.replication.peer.PeerRequest.Codec;
+import dev.binnacle.replication.rules.DisputeRules;
 import dev.binnacle.replication.runtime.ConditionLog;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.statemachine.codec.CommandReader;
@@ -82,17 +83,18 @@ final class DisputeSettlement {
     }
 
     /** Whether the member that introduces itself so has another history. That begins a dispute. Any thread. */
-    boolean findsDivergence(long memberId, Introduction peer) {
+    boolean findsDivergence(long memberId, Introduction peer, boolean isWhole) {
         Lineage theirs = peer.lineage();
+        LineageGuard guard = node.lineage();
         return theirs != null
-                && admission.sharesOrigin(memberId, peer)
-                && node.lineage().findsDivergence(peer.serverIdOf(memberId), theirs, PeerAdmission.urlsOf(peer));
+                && admission.sharesOrigin(memberId, peer, guard.own().current().sharesElection(theirs, 0))
+                && guard.findsDivergence(peer.serverIdOf(memberId), theirs, isWhole, PeerAdmission.urlsOf(peer));
     }
 
     private boolean findsDivergence(Position other) {
         return ServerIds.areOfOneMember(other.toMemberId, node.memberId())
                 && Introduction.decode(other.introduction)
-                        .filter(peer -> findsDivergence(other.fromMemberId, peer))
+                        .filter(peer -> findsDivergence(other.fromMemberId, peer, true))
                         .isPresent();
     }
 
@@ -117,7 +119,7 @@ final class DisputeSettlement {
     private void report(List<Dispute> disputes) {
         if (disputes.isEmpty()) {
             obstacle = NOT_SERVING;
-            node.condition().setDispute("");
+            node.condition().setDispute(node.state().leadership().isLeaderKnown() ? "" : admission.refusal());
             log.end("serves", "no member with another history is in contact any more");
             return;
         }
@@ -176,12 +178,18 @@ final class DisputeSettlement {
 
     /** The two histories may have different members, and then each can have a majority and acknowledged writes. */
     private void onOtherSideServing(Dispute dispute, URI leaderUrl, List<Long> supporters) {
-        List<Long> voters = node.state().membership().voters();
-        long remainingCount =
-                voters.stream().filter(voter -> !supporters.contains(voter)).count();
-        if (voters.isEmpty() || remainingCount >= Quorum.majorityOf(voters.size())) {
+        boolean hasRemoved = supporters.stream().anyMatch(node.applier().applied()::isRemovedMember);
+        boolean hasLeader = node.state().leadership().isLeaderKnown();
+        var action = DisputeRules.decide(node.state().membership().voters(), supporters, hasRemoved, hasLeader);
+        if (action == DisputeRules.Action.GO_ON) {
             obstacle = "the other history serves, but this one has other members and may have a majority too";
-        } else if (!node.state().leadership().isLeaderKnown()) {
+        } else if (action == DisputeRules.Action.STOP) {
+            admission.giveUp(new DataLostException(
+                    DataLostException.Evidence.OUTGROWN,
+                    describe(dispute) + ". The other history serves with more members, so this member has stopped"
+                            + " serving. Start it with an empty data dir, which drops the writes that only its own history has",
+                    List.of(leaderUrl)));
+        } else {
             fileWorker.execute(() -> {
                 if (canKeepFiles.getAsBoolean()) {
                     admission.giveUp(new DataLostException(

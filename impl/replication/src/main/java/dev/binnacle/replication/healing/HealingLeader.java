@@ -10,6 +10,7 @@ import dev.binnacle.replication.config.Release;
 import dev.binnacle.replication.consensus.ConsensusClient;
 import dev.binnacle.replication.consensus.ConsensusState;
 import dev.binnacle.replication.feature.ReplicaContext;
+import dev.binnacle.replication.lineage.Lineage;
 import dev.binnacle.replication.lineage.LineageGuard;
 import dev.binnacle.replication.peer.DataDirApi;
 import dev.binnacle.replication.peer.PeerNetwork;
@@ -73,7 +74,7 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
         this.admission = admission;
         this.identity = node.identity();
         this.release = node.release();
-        this.tokenHash = ClusterIds.ofToken(node.config().cluster().token());
+        this.tokenHash = ClusterIds.ofToken(node.config().cluster().announcedToken());
         this.state = node.state();
         this.consensus = node.consensus();
         this.applier = node.applier();
@@ -98,14 +99,15 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
 
     @Override
     public byte[] introductionFor(long memberId) {
+        Lineage own = lineage.own().current();
         return admission.introductionFor(
-                memberId, release, lineage.own().current().excerpt(INTRODUCED_TERM_COUNT, 0));
+                memberId, release, own.excerpt(INTRODUCED_TERM_COUNT - 1, own.firstMarkedIndex()));
     }
 
     @Override
     public boolean hasOtherHistory(long memberId, byte[] introduction) {
         return Introduction.decode(introduction)
-                .filter(peer -> settlement.findsDivergence(memberId, peer)
+                .filter(peer -> settlement.findsDivergence(memberId, peer, false)
                         || lineage.disputes().has(peer.serverIdOf(memberId)))
                 .isPresent();
     }

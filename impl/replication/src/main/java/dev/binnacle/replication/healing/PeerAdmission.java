@@ -3,9 +3,13 @@ package dev.binnacle.replication.healing;
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.replication.config.Release;
 import dev.binnacle.replication.lineage.Lineage;
+import dev.binnacle.replication.rules.AdmissionRules;
+import dev.binnacle.replication.rules.AdmissionRules.Contact;
+import dev.binnacle.replication.rules.AdmissionRules.Stake;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
 import dev.binnacle.replication.storage.DataLostException;
+import dev.binnacle.replication.storage.DataLostException.Evidence;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.transport.PeerUrl;
 import java.io.IOException;
@@ -21,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Binds each Raft server to one data dir. At their first contact two members store each other's data dir id, before
  * they exchange a message. A member that comes with another data dir, or an older generation, is refused and learns
  * that it has lost its data. Members of different histories refuse each other.
- * spec: LostDisk!Accepts. Thread-safe.
+ * {@link AdmissionRules} decides. Thread-safe.
  */
 public final class PeerAdmission {
     private static final Logger LOG = LoggerFactory.getLogger(PeerAdmission.class);
@@ -36,6 +40,7 @@ public final class PeerAdmission {
     private volatile DataDirRecord record;
     private volatile boolean isLost;
     private volatile boolean hasReportedRefusal;
+    private volatile String refusal = "";
 
     /** Replaces the record on disk, atomically and durably. */
     public interface RecordWriter {
@@ -87,62 +92,102 @@ public final class PeerAdmission {
      * Whether both logs began in the same founding or restore, so that only a disk that went back can have parted them.
      * Each of two such histories may have given out generations that the other does not know.
      */
-    boolean sharesOrigin(long peerId, Introduction peer) {
+    boolean sharesOrigin(long peerId, Introduction peer, boolean sharesElection) {
         KnownDataDir expected = expectedOf(peerId);
         boolean knowEachOther = knows(peerId) && (peer.expected().id() != 0 || peer.hasReceiverStarted());
         boolean isPeerOther = hasForgotten(peer.own(), peer.isNew(), expected, hasStarted(peerId))
                 && !(knowEachOther && expected.generation() > 0);
         boolean isSelfOther = hasForgotten(own(), isNew(), peer.expected(), peer.hasReceiverStarted())
                 && !(knowEachOther && peer.expected().generation() > 0);
-        return record.history() == peer.history() && !isPeerOther && !isSelfOther;
+        return record.history() == peer.history() && (sharesElection || (!isPeerOther && !isSelfOther));
     }
 
     boolean admits(long peerId, byte[] bytes) {
         Introduction peer = Introduction.decode(bytes).orElse(null);
-        if (peer == null || isLost || hasForgotten(peer.own(), peer.isNew(), expectedOf(peerId), hasStarted(peerId))) {
+        if (peer == null || isLost) {
             return false;
         }
-        boolean knowsDataDirs = peer.own().id() != 0;
-        if (knowsDataDirs && hasForgotten(own(), isNew(), peer.expected(), peer.hasReceiverStarted())) {
-            // An operator who restores members one after the other does not want the others to bring the old data back.
-            boolean isOfFormerCluster = (record.history() != 0 && peer.history() != record.history())
-                    || (record.origin() == DataDirRecord.Origin.RESTORED && !hasMet(peerId, peer));
-            if (!isOfFormerCluster) {
-                onKnownWithOtherDataDir(peerId, peer);
-            } else {
-                reportRefusal(peerId, "it knows this member from before the restore");
+        Contact contact = contactWith(peerId, peer);
+        Supplier<String> finding = () -> "member " + Long.toHexString(peerId) + describe(contact);
+        switch (AdmissionRules.decide(contact, stake())) {
+            case ADMIT -> {
+                refusal = "";
+                return hasMet(peerId, peer) || store(known -> withPeer(known, peerId, peer));
             }
-            return false;
+            case REFUSE -> refuse(contact, finding.get(), peer);
+            case HEAL -> giveUp(new DataLostException(Evidence.PEERS, finding.get(), urlsOf(peer)));
+            case PAUSE -> giveUp(new DataLostException(Evidence.FORMER_CLUSTER, finding.get(), urlsOf(peer)));
+            case START_EMPTY -> giveUp(new DataLostException(Evidence.UNUSED_FILES, finding.get(), urlsOf(peer)));
         }
-        if (peer.history() != record.history()) {
-            onOtherHistory(peerId, peer);
-            return false;
-        }
-        return hasMet(peerId, peer) || store(known -> known.withPeer(peerId, peer.own()));
+        return false;
     }
 
-    /**
-     * A peer that has never been part of this member's history belongs to a former cluster with the same flags. Only an
-     * operator knows which of the two clusters counts, so this member gives way only while it has little to lose.
-     */
-    private void onKnownWithOtherDataDir(long peerId, Introduction peer) {
-        String finding = "member " + Long.toHexString(peerId) + " knows this member with another data dir";
+    /** A member that believes it is alone must still be able to ask this peer for its data. */
+    private static DataDirRecord withPeer(DataDirRecord known, long peerId, Introduction peer) {
+        return known.withPeer(peerId, peer.own())
+                .withPeerUrls(known.peerUrls().isEmpty() ? urlsOf(peer) : known.peerUrls());
+    }
+
+    private Contact contactWith(long peerId, Introduction peer) {
+        if (hasForgotten(peer.own(), peer.isNew(), expectedOf(peerId), hasStarted(peerId))) {
+            return Contact.PEER_LOST;
+        }
+        boolean isSameRestore = peer.history() == record.history();
+        if (peer.own().id() == 0 || !hasForgotten(own(), isNew(), peer.expected(), peer.hasReceiverStarted())) {
+            return isSameRestore
+                    ? Contact.MATCHING
+                    : peer.history() != 0 ? Contact.PEER_RESTORED : Contact.SELF_RESTORED;
+        }
+        // An operator who restores members one after the other does not want the others to bring the old data back.
+        if ((record.history() != 0 && !isSameRestore)
+                || (record.origin() == DataDirRecord.Origin.RESTORED && !hasMet(peerId, peer))) {
+            return Contact.PRE_RESTORE;
+        }
         // A member that has lost its record has also forgotten whom it has met.
         boolean isStranger = !knows(peerId)
                 && (record.origin() == DataDirRecord.Origin.EMPTY || ClusterMember.find(members.get(), peerId) == null);
-        boolean isAlone = record.peers().isEmpty();
-        ClientWrites written = isStranger ? writes.get() : ClientWrites.NONE;
-        if (written == ClientWrites.LASTING || (written == ClientWrites.OF_FIRST_MOMENTS && !isAlone)) {
-            reportOnce(finding + ", but this member has since acknowledged writes in a cluster of its own. Both keep"
-                    + " their data. Stop the former cluster (" + peer.peerUrl() + "), or give up the writes of this"
-                    + " one: start this member with an empty data dir while the former members run");
-        } else if (isUnused() && record.history() == 0) {
-            giveUp(DataLostException.ofUnusedFiles(finding, urlsOf(peer)));
-        } else if (isStranger && !isAlone) {
-            giveUp(DataLostException.ofFormerCluster(finding, urlsOf(peer)));
-        } else {
-            giveUp(new DataLostException(finding, urlsOf(peer)));
+        return isStranger ? Contact.STRANGER : Contact.SELF_LOST;
+    }
+
+    private Stake stake() {
+        ClientWrites written = writes.get();
+        if (!record.peers().isEmpty() || written == ClientWrites.LASTING) {
+            return written == ClientWrites.NONE ? Stake.NO_WRITES : Stake.WRITES;
         }
+        boolean isUnused = record.origin() == DataDirRecord.Origin.EMPTY
+                && record.generation() == 0
+                && members.get().stream().noneMatch(ClusterMember::hasStarted);
+        return isUnused ? Stake.UNUSED : Stake.ALONE;
+    }
+
+    private static String describe(Contact contact) {
+        return switch (contact) {
+            case PEER_LOST -> " is refused, because it has lost its data, was restored, or has begun another cluster";
+            case PRE_RESTORE -> " is refused, because it knows this member from before the restore";
+            case STRANGER, SELF_LOST -> " knows this member with another data dir";
+            default ->
+                " is refused, because its data has another history: only one of the two members was restored, or they"
+                        + " were restored from different backups or with different programs";
+        };
+    }
+
+    private void refuse(Contact contact, String finding, Introduction peer) {
+        refusal = finding + ". Both keep their data. "
+                + (contact == Contact.STRANGER
+                        ? "This member has since acknowledged writes in a cluster of its own. Stop the former cluster ("
+                                + peer.peerUrl() + "), or give up the writes of this one: start this member with an"
+                                + " empty data dir while the former members run"
+                        : "Restore the same backup on every member, or start those whose data you no longer want with an"
+                                + " empty data dir");
+        if (contact != Contact.PEER_LOST && !hasReportedRefusal) { // a peer that has lost its data heals by itself
+            hasReportedRefusal = true;
+            LOG.error("{}", refusal);
+        }
+    }
+
+    /** Why the last peer was refused; empty if one was admitted since. */
+    String refusal() {
+        return refusal;
     }
 
     /** Whether the member with {@code actual} is not the one that another member knows. */
@@ -168,40 +213,6 @@ public final class PeerAdmission {
 
     private boolean hasMet(long peerId, Introduction peer) {
         return peer.own().equals(record.peers().get(peerId));
-    }
-
-    /** A member that has only the first entries from its flags loses nothing if it joins restored members. */
-    private boolean isUnused() {
-        return record.origin() == DataDirRecord.Origin.EMPTY
-                && record.generation() == 0
-                && isNew()
-                && members.get().stream().noneMatch(ClusterMember::hasStarted);
-    }
-
-    private void onOtherHistory(long peerId, Introduction peer) {
-        if (isUnused() && peer.history() != 0) {
-            giveUp(DataLostException.ofUnusedFiles(
-                    "member " + Long.toHexString(peerId) + " has restored data, and this member has none",
-                    urlsOf(peer)));
-        } else {
-            reportRefusal(
-                    peerId,
-                    "its data has another history: only one of the two members was restored, or they were restored"
-                            + " from different backups or with different programs");
-        }
-    }
-
-    private void reportRefusal(long peerId, String reason) {
-        reportOnce("member " + Long.toHexString(peerId) + " is refused, because " + reason + ". Both keep their data."
-                + " Restore the same backup on every member, or start those whose data you no longer want with an"
-                + " empty data dir");
-    }
-
-    private void reportOnce(String refusal) {
-        if (!hasReportedRefusal) {
-            hasReportedRefusal = true;
-            LOG.error("{}", refusal);
-        }
     }
 
     void giveUp(DataLostException loss) {

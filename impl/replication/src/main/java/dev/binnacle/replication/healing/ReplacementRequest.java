@@ -9,7 +9,6 @@ import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.replication.storage.InitialState;
-import dev.binnacle.replication.storage.StartRules;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.wal.format.WalIdentity;
@@ -55,6 +54,7 @@ public final class ReplacementRequest {
     private volatile String obstacle = NO_MAJORITY;
     private long nextReportNs;
     private long witnessHeardNs;
+    private @Nullable Long witnessHistory;
 
     // The leader may never have met this member, so the word of a follower counts too. A follower is asked for its
     // word again and again, because an operator may empty or restore it.
@@ -81,7 +81,8 @@ public final class ReplacementRequest {
 
     /**
      * Completes without a result if the member that had known this one no longer does: its cluster was deleted, and
-     * this member can begin anew. The same holds if a former member has stopped a new cluster, and is off again.
+     * this member can begin anew. The same holds if a former member has stopped a new cluster, and is off again, or
+     * if an empty member finds a restored cluster of which its witness is no part.
      *
      * @param peerUrls of the other members, as far as they are known
      */
@@ -136,6 +137,7 @@ public final class ReplacementRequest {
     private void onMembers(URI url, PeerRpcCodec.@Nullable ClusterMembers cluster) {
         if (cluster != null && loss.witnesses().contains(url)) {
             witnessHeardNs = clock.nowNs();
+            witnessHistory = cluster.history();
         }
         Optional<ClusterMember> self =
                 cluster == null ? Optional.empty() : client.addresses().findSelf(config, cluster.members());
@@ -146,8 +148,6 @@ public final class ReplacementRequest {
             knowing.remove(url);
         } else if (self.isEmpty()) {
             onRefusal(url, 0, RequestFailure.MEMBER_NOT_FOUND);
-        } else if (needsNoGeneration(cluster, self.get())) {
-            grant(self.get().memberId(), cluster, cluster.history(), 0);
         } else if (!mayReplaceFiles(url, cluster, self.get().memberId())) {
             asked.remove(url);
         } else {
@@ -165,11 +165,16 @@ public final class ReplacementRequest {
                     witnessHeardNs = clock.nowNs();
                 }
                 if (granted != null) {
-                    grant(memberId, granted.cluster(), cluster.history(), granted.generation());
+                    var identity = new WalIdentity(granted.cluster().clusterId(), memberId);
+                    var state = new InitialState(identity, granted.cluster().members(), List.of(), cluster.history());
+                    result.complete(Optional.of(new Granted(state, granted.generation())));
                 } else {
                     if (failure == RequestFailure.NOT_LEADER && !isKnownToOther) {
                         notKnowing.remove(url);
                         knowing.add(url);
+                    }
+                    if (failure == RequestFailure.MEMBER_NOT_FOUND && isOtherRestore(cluster.history())) {
+                        result.complete(Optional.empty());
                     }
                     onRefusal(url, memberId, failure);
                 }
@@ -177,14 +182,8 @@ public final class ReplacementRequest {
         }
     }
 
-    /** Whether the member has never run in this cluster, which was restored or has added it again. */
-    private boolean needsNoGeneration(PeerRpcCodec.ClusterMembers cluster, ClusterMember self) {
-        boolean wasRejoining = files.recordState() == StartRules.RecordState.REPLACING && self.isNewlyAdded();
-        return loss.evidence() == DataLostException.Evidence.UNUSED_FILES
-                && (cluster.history() != 0 || wasRejoining)
-                && self.generation() == 0
-                && !self.hasStarted()
-                && !cluster.sender().dataDirs().containsKey(self.memberId());
+    private boolean isOtherRestore(long history) {
+        return files.isEmpty() && history != 0 && witnessHistory != null && history != witnessHistory;
     }
 
     private boolean mayReplaceFiles(URI url, PeerRpcCodec.ClusterMembers cluster, long memberId) {
@@ -198,12 +197,6 @@ public final class ReplacementRequest {
             return false;
         }
         return true;
-    }
-
-    private void grant(long memberId, PeerRpcCodec.ClusterMembers cluster, long history, int generation) {
-        var state =
-                new InitialState(new WalIdentity(cluster.clusterId(), memberId), cluster.members(), List.of(), history);
-        result.complete(Optional.of(new Granted(state, generation)));
     }
 
     private void onRefusal(URI url, long memberId, @Nullable RequestFailure failure) {

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Which leaders have written which parts of a log, including its compacted part. It may leave out any terms. A
- * comparison then finds less, but whatever it finds is true.
+ * Which leaders have written which parts of a log, including its compacted part. A member may have lost the marks of
+ * some terms, and an excerpt leaves terms out.
  *
  * @param spans ascending
  * @param commitIndex the entries up to this one are known to be committed
@@ -21,7 +21,7 @@ public record Lineage(List<TermSpan> spans, long commitIndex) {
     static final int SPAN_COUNT_MAX = 1_024;
 
     static final long NO_DIFFERENCE = Long.MAX_VALUE;
-    private static final TermSpan BEFORE_FIRST = new TermSpan(0, TermSpan.UNKNOWN_MARK, 0, 0);
+    private static final TermSpan NO_SPAN = new TermSpan(0, TermSpan.UNKNOWN_MARK, 0, 0);
 
     public Lineage {
         spans = List.copyOf(spans.subList(Math.max(0, spans.size() - SPAN_COUNT_MAX), spans.size()));
@@ -29,13 +29,18 @@ public record Lineage(List<TermSpan> spans, long commitIndex) {
 
     /** An empty log has the term 0 and the index 0. */
     public TermSpan newest() {
-        return spans.isEmpty() ? BEFORE_FIRST : spans.get(spans.size() - 1);
+        return spans.isEmpty() ? NO_SPAN : spans.get(spans.size() - 1);
     }
 
-    /** Says what proves that the two logs belong to different histories. Raft cannot bring such logs together. */
-    public Optional<String> divergenceFrom(Lineage other) {
+    /**
+     * Says why Raft must not bring the two logs together: they belong to different histories, or nobody can tell.
+     *
+     * @param isWhole false if {@code other} is an excerpt
+     */
+    public Optional<String> divergenceFrom(Lineage other, boolean isWhole) {
         long index = firstDifference(other);
-        if (index <= Math.min(commitIndex, other.commitIndex)) {
+        long sharedIndex = Math.min(commitIndex, other.commitIndex);
+        if (index <= sharedIndex) {
             return Optional.of("have committed different entries at index " + index);
         }
         for (TermSpan theirs : other.spans) {
@@ -45,7 +50,41 @@ public record Lineage(List<TermSpan> spans, long commitIndex) {
                 }
             }
         }
-        return Optional.empty();
+        TermSpan ours = spanAt(sharedIndex);
+        TermSpan theirs = other.spanAt(sharedIndex);
+        TermSpan marked = ours.isMarked() ? ours : theirs;
+        boolean isUnknown = (ours.isMarked() ? theirs : ours).mark() == TermSpan.UNKNOWN_MARK
+                && (isWhole || !theirs.equals(NO_SPAN));
+        return marked.isMarked() && isUnknown && !sharesElection(other, marked.term())
+                ? Optional.of("cannot compare their entry " + sharedIndex + ", because one of them has lost its mark,"
+                        + " with a part of its log or with the file member/lineage")
+                : Optional.empty();
+    }
+
+    private TermSpan spanAt(long index) {
+        for (int i = spans.size() - 1; i >= 0; i--) {
+            if (spans.get(i).contains(index)) {
+                return spans.get(i);
+            }
+        }
+        return NO_SPAN;
+    }
+
+    /** Whether both logs have the mark of one election, of this term or a later one. They are equal up to there. */
+    public boolean sharesElection(Lineage other, long termMin) {
+        return other.spans.stream()
+                .filter(theirs -> theirs.isMarked() && theirs.term() >= termMin)
+                .anyMatch(theirs ->
+                        spans.stream().anyMatch(ours -> ours.term() == theirs.term() && ours.mark() == theirs.mark()));
+    }
+
+    /** The first entry of the oldest marked term, which all histories of a cluster have; 0 if there is none. */
+    public long firstMarkedIndex() {
+        return spans.stream()
+                .filter(TermSpan::isMarked)
+                .findFirst()
+                .orElse(NO_SPAN)
+                .firstIndex();
     }
 
     /** The lowest index at which the logs are known to have different terms. It uses that terms never fall in a log. */

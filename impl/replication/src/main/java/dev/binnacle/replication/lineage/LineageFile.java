@@ -2,14 +2,16 @@ package dev.binnacle.replication.lineage;
 
 import dev.binnacle.replication.storage.ChecksummedText;
 import dev.binnacle.replication.storage.SmallFile;
+import dev.binnacle.wal.format.WalException;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the lineage of the entries that the log no longer has. It holds only committed entries, so it stays true while
- * an earlier release runs and ignores it. A member without this file runs, but can compare fewer entries.
+ * an earlier release runs and ignores it. A member without it may have to heal.
  */
 public final class LineageFile {
     private static final Logger LOG = LoggerFactory.getLogger(LineageFile.class);
@@ -24,24 +26,21 @@ public final class LineageFile {
         this.heading = "binnacle lineage, version 1\nid " + Long.toHexString(dataDirId) + "\n";
     }
 
+    /** An error of the disk may pass, so it ends the attempt to start. */
     Lineage load() {
+        Optional<String> text;
         try {
-            Optional<byte[]> bytes = storage.read();
-            String text = bytes.isEmpty()
-                    ? ""
-                    : ChecksummedText.decode(bytes.get()).orElseThrow(() -> new IOException("it is damaged"));
-            if (text.startsWith(heading)) {
-                return new Lineage(
-                        text.substring(heading.length())
-                                .lines()
-                                .map(LineageFile::parse)
-                                .toList(),
-                        0);
-            }
+            text = storage.read().map(bytes -> ChecksummedText.decode(bytes).orElse(""));
         } catch (IOException e) {
-            LOG.warn("cannot read the file member/lineage, so compacted entries are not compared: {}", e.toString());
+            String problem = "cannot read the file member/lineage (" + e + "); correct that, or delete it";
+            throw new WalException(WalException.Reason.DISK_FAILED, problem, e);
         }
-        return Lineage.UNKNOWN;
+        if (text.filter(String::isEmpty).isPresent()) {
+            LOG.warn("the file member/lineage is damaged, so the marks of the compacted entries are lost");
+        }
+        Stream<String> lines = text.filter(all -> all.startsWith(heading)).stream()
+                .flatMap(all -> all.substring(heading.length()).lines());
+        return new Lineage(lines.map(LineageFile::parse).toList(), 0);
     }
 
     private static TermSpan parse(String line) {
@@ -58,8 +57,8 @@ public final class LineageFile {
         return term <= savedTerm;
     }
 
-    /** A failure must not hold up the compaction of the log, which is what frees a full disk. One thread only. */
-    void save(Lineage committed) {
+    /** Returns false after a failure; the log must then keep its entries. One thread only. */
+    boolean save(Lineage committed) {
         StringBuilder text = new StringBuilder(heading);
         for (TermSpan span : committed.spans()) {
             text.append("term " + span.term() + " mark " + Long.toHexString(span.mark()));
@@ -68,8 +67,12 @@ public final class LineageFile {
         try {
             storage.write(ChecksummedText.encode(text.toString()));
             savedTerm = committed.newest().term();
+            return true;
         } catch (IOException e) {
-            LOG.warn("cannot write the file member/lineage; the next compaction tries again: {}", e.toString());
+            LOG.warn(
+                    "cannot write the file member/lineage; the log is not shortened until that works: {}",
+                    e.toString());
+            return false;
         }
     }
 }

@@ -56,8 +56,8 @@ public final class LineageGuard {
     }
 
     /** Begins or renews a dispute if that lineage is of another history, and returns whether it is. Any thread. */
-    public boolean findsDivergence(long serverId, Lineage theirs, List<URI> urls) {
-        Optional<String> finding = own.current().divergenceFrom(theirs);
+    public boolean findsDivergence(long serverId, Lineage theirs, boolean isWhole, List<URI> urls) {
+        Optional<String> finding = own.current().divergenceFrom(theirs, isWhole);
         finding.ifPresent(text -> disputes.add(serverId, text, urls));
         return finding.isPresent();
     }
@@ -137,7 +137,7 @@ public final class LineageGuard {
     }
 
     private boolean agrees(Message message, Lineage theirs) {
-        if (findsDivergence(message.from(), theirs, List.of())) {
+        if (findsDivergence(message.from(), theirs, false, List.of())) {
             return false;
         }
         Lineage ours = own.current();

@@ -6,6 +6,7 @@ import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.RoleName;
 import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.replication.storage.ProposalHeader;
 import dev.binnacle.wal.log.RecoveredLog;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -45,6 +46,21 @@ public final class OwnLineage {
         this.terms = new Terms(base.index() == 0 ? Lineage.UNKNOWN : file.load().ofSnapshot(base.index(), base.term()));
         append(log.entries());
         this.commitIndex = commitIndex;
+        // A crash may have kept a write without the commit index that came with it; see awaitsFirstCommit.
+        long writtenTerm = log.entries().stream()
+                .filter(OwnLineage::isProposal)
+                .mapToLong(Entry::term)
+                .max()
+                .orElse(0);
+        current().spans().stream()
+                .filter(span -> span.isMarked() && span.term() == writtenTerm)
+                .forEach(span -> commitThrough(span.firstIndex()));
+    }
+
+    private static boolean isProposal(Entry entry) {
+        return entry.kind() == EntryKind.COMMAND
+                && entry.payload().length >= ProposalHeader.SIZE_BYTES
+                && ProposalHeader.proposerId(entry.payload()) != ProposalHeader.NO_PROPOSER;
     }
 
     public Lineage current() {
@@ -131,27 +147,21 @@ public final class OwnLineage {
 
     // ---- before the log loses entries
 
-    /** Completes when the log may be compacted up to an entry of this term. The file is written once in a term. */
-    public CompletionStage<?> saveThrough(long term, Executor fileWorker) {
+    /** Tells whether the log may be compacted up to an entry of this term. The file is written once in a term. */
+    public CompletionStage<Boolean> saveThrough(long term, Executor fileWorker) {
         return file.has(term)
-                ? CompletableFuture.completedFuture(null)
-                : CompletableFuture.runAsync(
-                        () -> {
-                            if (!file.has(term)) {
-                                file.save(committed());
-                            }
-                        },
-                        fileWorker);
+                ? CompletableFuture.completedFuture(true)
+                : CompletableFuture.supplyAsync(() -> file.has(term) || file.save(committed()), fileWorker);
     }
 
     /**
-     * Runs on the worker for files, before a snapshot replaces the log.
+     * Runs on the worker for files, before a snapshot replaces the log. Returns whether it may.
      *
      * @param ofLeader unknown if the leader runs an earlier release
      */
-    public void saveForSnapshot(SnapshotMeta snapshot, Lineage ofLeader) {
+    public boolean saveForSnapshot(SnapshotMeta snapshot, Lineage ofLeader) {
         Lineage known = ofLeader.spans().isEmpty() ? committed() : ofLeader;
         ofIncomingSnapshot = known.ofSnapshot(snapshot.index(), snapshot.term());
-        file.save(ofIncomingSnapshot);
+        return file.save(ofIncomingSnapshot);
     }
 }

@@ -8,11 +8,15 @@ package dev.binnacle.replication.lineage;
  * @param lastIndex the term has at least the entries up to this one
  */
 public record TermSpan(long term, long mark, long firstIndex, long lastIndex) {
-    /** The first entry was compacted by a release that keeps no marks. */
+    /** The first entry is gone, and its mark was not saved or is lost. */
     static final long UNKNOWN_MARK = 0;
 
     TermSpan through(long index) {
         return new TermSpan(term, mark, firstIndex, index);
+    }
+
+    boolean isMarked() {
+        return mark != UNKNOWN_MARK && mark != LeaderMark.NONE;
     }
 
     boolean contains(long index) {

@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the cluster of a member that has none: it asks the other members until {@link FoundingRule} has decided, and
+ * Finds the cluster of a member that has none: it asks the other members until {@link FoundingRules} has decided, and
  * says why it waits. Owned by the worker of the member.
  */
 public final class Bootstrap {
@@ -46,7 +46,6 @@ public final class Bootstrap {
 
     private static final Duration REPORT_INTERVAL = Duration.ofSeconds(30);
 
-    private final ReplicaConfig config;
     private final Findings files;
     private final PeerClient client;
     private final Worker worker;
@@ -54,6 +53,7 @@ public final class Bootstrap {
     private final Ports ports;
     private final CompletableFuture<Optional<InitialState>> result = new CompletableFuture<>();
 
+    private ReplicaConfig config;
     private String reported = "";
     private long reportedNs;
     private boolean isVolumeClear;
@@ -84,26 +84,34 @@ public final class Bootstrap {
      * {@link StartException}, or with a {@link DataLostException} if the member must heal.
      */
     public CompletableFuture<Optional<InitialState>> findCluster(InitialData data) {
-        return withOwnName(() -> ask(new FoundingRule(config, files, client.addresses(), data.source()), data));
+        return withOwnName(() -> ask(new FoundingRounds(config, files, client.addresses(), data.source()), data));
     }
 
-    /** For a member with outdated data. Completes with a state when {@link SurvivorRule} lets it set that aside. */
-    public CompletableFuture<Optional<InitialState>> awaitTurn(SurvivorRestore restore, String source) {
+    /**
+     * For a member with outdated data. Completes with a state when {@link SurvivorRule} lets it set that aside, and
+     * without one after {@code onFollow} if it must run with that data for now.
+     */
+    public CompletableFuture<Optional<InitialState>> awaitTurn(
+            SurvivorRestore restore, String source, Runnable onFollow) {
         return withOwnName(() -> {
             InitialState ofFlags = InitialState.ofNewCluster(config, client.addresses());
             SurvivorRule rule = new SurvivorRule(config, ofFlags, restore, source);
             ports.answerPeers(new EmptyMemberHandler(rule.own()));
-            askForTurn(rule, ofFlags);
+            askForTurn(rule, ofFlags, onFollow);
         });
     }
 
-    private void askForTurn(SurvivorRule rule, InitialState ofFlags) {
+    private void askForTurn(SurvivorRule rule, InitialState ofFlags, Runnable onFollow) {
         var unused = client.askForMembers(config.cluster().otherUrls(), REQUEST_TIMEOUT, true)
                 .thenAccept(answers -> run(() -> {
                     Optional<String> obstacle = rule.obstacle(answers, clock.wallTimeMs());
-                    if (obstacle.isPresent()) {
-                        report("its data is from before the time in --initial-restore, and " + obstacle.get());
-                        runAfter(RETRY, () -> askForTurn(rule, ofFlags));
+                    if (rule.mustFollow(answers, files)) {
+                        onFollow.run();
+                        cancel();
+                    } else if (obstacle.isPresent()) {
+                        report("its data is from before the time in --initial-restore, or dated by a wrong clock, and "
+                                + obstacle.get());
+                        runAfter(RETRY, () -> askForTurn(rule, ofFlags, onFollow));
                     } else {
                         result.complete(Optional.of(ofFlags));
                     }
@@ -161,30 +169,40 @@ public final class Bootstrap {
         }
     }
 
-    private void ask(FoundingRule rule, InitialData data) {
+    private void ask(FoundingRounds rounds, InitialData data) {
         boolean awaitsAll = config.cluster().state() != ClusterState.EXISTING;
         long deadlineNs = clock.nowNs() + REQUEST_TIMEOUT.toNanos();
-        var unused = client.askForMembers(rule.urlsToAsk(), REQUEST_TIMEOUT, awaitsAll)
-                .thenAccept(answers ->
-                        run(() -> follow(rule.decide(answers, clock.nowNs() - deadlineNs >= 0), rule, data)));
+        var unused = client.askForMembers(rounds.urlsToAsk(), REQUEST_TIMEOUT, awaitsAll)
+                .thenAccept(answers -> run(() -> {
+                    String former = FormerToken.usedBy(answers.replies().values(), config.cluster())
+                            .orElse(null);
+                    if (former == null) {
+                        follow(rounds.decide(answers, clock.nowNs() - deadlineNs >= 0, otherData(data)), rounds, data);
+                    } else {
+                        LOG.warn(
+                                "the other members use the token as an earlier release has read it, \"{}\"; so does this member",
+                                former);
+                        config = config.withToken(former);
+                        ask(new FoundingRounds(config, files, client.addresses(), data.source()), data);
+                    }
+                }));
     }
 
-    private void follow(FoundingRule.Decision decision, FoundingRule rule, InitialData data) throws StartException {
-        if (decision instanceof FoundingRule.Begin begin) {
-            result.complete(Optional.of(begin.state()));
-        } else if (decision instanceof FoundingRule.Heal heal) {
-            throw DataLostException.ofUnusedFiles(
-                    "the data dir " + config.paths().root() + " is empty, but the member at " + heal.witness()
-                            + " knows that this member has already been bootstrapped",
-                    List.of(heal.witness()));
-        } else if (reportsOtherData(data)) {
-            runAfter(VOLUME_RETRY, () -> ask(rule, data));
-        } else if (decision instanceof FoundingRule.AllEmpty empty) {
-            found(empty.state(), rule, data);
-        } else if (decision instanceof FoundingRule.Wait wait) {
-            askLater(wait.reason(), RETRY, rule, data);
-        } else {
-            ask(rule, data);
+    private void follow(FoundingRounds.Decision decision, FoundingRounds rounds, InitialData data)
+            throws StartException {
+        InitialState state = decision.state();
+        switch (decision.action()) {
+            case HEAL -> throw new DataLostException(decision.reason(), decision.witnesses());
+            case JOIN -> result.complete(Optional.of(state));
+            case BEGIN -> {
+                if (rounds.isAuto()) {
+                    found(state, rounds, data);
+                } else {
+                    result.complete(Optional.of(state));
+                }
+            }
+            case WAIT -> askLater(decision.reason(), isVolumeClear ? RETRY : VOLUME_RETRY, rounds, data);
+            default -> ask(rounds, data);
         }
     }
 
@@ -192,31 +210,24 @@ public final class Bootstrap {
      * A member beside other data may join or heal, but does not tell its peers that it is empty, so none of them founds
      * a cluster either. Data that appears after it has told them is that of a peer on the same volume.
      */
-    private boolean reportsOtherData(InitialData data) throws StartException {
-        if (isVolumeClear || !files.isEmpty() || config.cluster().state() != ClusterState.AUTO) {
-            return false;
-        }
-        Optional<String> other = data.otherData();
+    private Optional<String> otherData(InitialData data) {
+        boolean looks = !isVolumeClear && files.isEmpty() && config.cluster().state() == ClusterState.AUTO;
+        Optional<String> other = looks ? data.otherData() : Optional.empty();
         isVolumeClear = other.isEmpty();
-        if (other.isPresent()) {
-            report("its data dir " + config.paths().root() + " is empty, but " + other.get()
-                    + " on the same volume has the data of a member. To use that data, correct --data-dir"
-                    + " (persistence.directory in the chart). To found a new cluster, move it off the volume, or"
-                    + " start with --initial-cluster-state=new");
-        }
-        return other.isPresent();
+        return other;
     }
 
-    private void askLater(String reason, Duration delay, FoundingRule rule, InitialData data) throws StartException {
-        if (files.isEmpty()) {
-            ports.answerPeers(new EmptyMemberHandler(rule.own()));
+    private void askLater(String reason, Duration delay, FoundingRounds rounds, InitialData data)
+            throws StartException {
+        if (files.isEmpty() && isVolumeClear) {
+            ports.answerPeers(new EmptyMemberHandler(rounds.own()));
         }
         report(reason);
-        runAfter(delay, () -> ask(rule, data));
+        runAfter(delay, () -> ask(rounds, data));
     }
 
     /** Only one member restores, and sends its data to the others, so that all have the same. */
-    private void found(InitialState state, FoundingRule rule, InitialData data) throws StartException {
+    private void found(InitialState state, FoundingRounds rounds, InitialData data) throws StartException {
         String restorer = data.fromSurvivor()
                 .map(SurvivorRestore::survivorName)
                 .orElse(Collections.min(config.cluster().initialMembers().keySet()));
@@ -226,18 +237,18 @@ public final class Bootstrap {
                         "all members are empty, and " + restorer + " is to restore " + data.source()
                                 + "; its log says how far it is",
                         RETRY,
-                        rule,
+                        rounds,
                         data);
                 return;
             }
             Optional<String> obstacle = data.obstacle();
             if (obstacle.isPresent()) {
-                askLater("all members are empty, but " + obstacle.get(), DATA_RETRY, rule, data);
+                askLater("all members are empty, but " + obstacle.get(), DATA_RETRY, rounds, data);
             } else if (data.source().isEmpty()) {
                 LOG.info("all initial members are empty; founding a new cluster");
                 result.complete(Optional.of(state));
             } else {
-                ports.answerPeers(new EmptyMemberHandler(rule.own()));
+                ports.answerPeers(new EmptyMemberHandler(rounds.own()));
                 report("all members are empty, and it restores " + data.source());
                 data.restore(
                         state.members(),
@@ -245,7 +256,8 @@ public final class Bootstrap {
                 result.complete(Optional.empty());
             }
         } catch (IOException e) {
-            askLater("all members are empty, but it cannot use the backup: " + e.getMessage(), DATA_RETRY, rule, data);
+            askLater(
+                    "all members are empty, but it cannot use the backup: " + e.getMessage(), DATA_RETRY, rounds, data);
         }
     }
 
@@ -260,7 +272,7 @@ public final class Bootstrap {
                                         && cluster.history() == files.history())
                                 .filter(self -> self.isNewlyAdded() && self.memberId() != removed.memberId())
                                 .ifPresent(self ->
-                                        result.complete(Optional.of(FoundingRule.joining(cluster, self.memberId()))));
+                                        result.complete(Optional.of(FoundingRounds.joining(cluster, self.memberId()))));
                     }
                     runAfter(RETRY, () -> askForAddition(removed, urls));
                 }));

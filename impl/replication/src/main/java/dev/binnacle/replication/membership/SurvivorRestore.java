@@ -1,21 +1,22 @@
 package dev.binnacle.replication.membership;
 
-import dev.binnacle.statemachine.members.RestoreClock;
+import dev.binnacle.replication.rules.RescueRules;
+import dev.binnacle.replication.storage.MemberStorage;
 import java.io.IOException;
 import java.time.Instant;
 
 /**
- * A founding with the data that one member, the survivor, has of the former cluster. Data is outdated if it was not
- * restored since the operator's decision. A restore takes its term from the clock, so the term tells that, and the
- * same flags never restore twice.
+ * A founding with the data that one member, the survivor, has of the former cluster.
  */
 public interface SurvivorRestore {
     String survivorName();
 
     Instant decidedAt();
 
-    default boolean isOutdated(long term) {
-        return term < RestoreClock.termAt(decidedAt().toEpochMilli());
+    default boolean isOutdated(MemberStorage<?> storage, long nowMs) {
+        long term = storage.recovered().hardState().term();
+        return RescueRules.isOutdated(
+                decidedAt().toEpochMilli(), storage.dataDir().restoredAtMs(), term, nowMs);
     }
 
     /** Leaves an empty data dir, and deletes nothing. The survivor later restores from what it has set aside. */

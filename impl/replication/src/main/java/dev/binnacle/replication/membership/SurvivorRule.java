@@ -5,16 +5,18 @@ import dev.binnacle.replication.peer.PeerClient.Answers;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
 import dev.binnacle.replication.storage.ClusterIds;
+import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.statemachine.members.ClusterMember;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * Decides when a member sets outdated data aside for a {@link SurvivorRestore}. All initial members must wait with the
  * same flags, so none of them serves. The others go first, and only while the survivor shows that it has data. When
- * the survivor has followed, all are empty, and {@link FoundingRule} takes over.
+ * the survivor has followed, all are empty, and {@link FoundingRules} takes over.
  */
 final class SurvivorRule {
     private final SurvivorRestore restore;
@@ -35,6 +37,22 @@ final class SurvivorRule {
         return own;
     }
 
+    /**
+     * Whether the others can acknowledge writes without the survivor. It then runs too, and so is the last to stop:
+     * writes that are newer than the order are part of its data.
+     */
+    boolean mustFollow(Answers answers, Findings files) {
+        List<ClusterMembers> running = answers.clusters().values().stream()
+                .filter(cluster -> cluster.history() == files.history())
+                .toList();
+        return isSurvivor
+                && running.stream()
+                        .map(cluster -> cluster.members().stream()
+                                .filter(member -> !member.isLearner())
+                                .count())
+                        .anyMatch(voterCount -> 2L * running.size() > voterCount);
+    }
+
     /** Why the member must keep its files where they are, with the remedy. */
     Optional<String> obstacle(Answers answers, long wallTimeMs) {
         if (wallTimeMs < restore.decidedAt().toEpochMilli()) {
@@ -42,7 +60,8 @@ final class SurvivorRule {
         }
         if (!answers.clusters().isEmpty()) {
             return Optional.of("the member at " + answers.clusters().firstKey() + " runs. Restart it with the same"
-                    + " flag, or, if it has the restored data already, empty the data dir of this member");
+                    + " flag, or, if it has the restored data already, empty the data dir of this member. If the cluster"
+                    + " serves, and needs no rescue, remove the flag");
         }
         Map<Long, Sender> waiting = new HashMap<>();
         answers.replies().values().stream()

@@ -92,8 +92,9 @@ public final class PeerNetwork implements AutoCloseable {
         type.complete(Objects.requireNonNull(transport).requestUrl(url, type.method(), body, requestTimeout), callback);
     }
 
+    /** Takes the id of a member, or that of its server. */
     public synchronized List<URI> urlsOf(long peerId) {
-        return addresses.getOrDefault(peerId, List.of());
+        return addresses.getOrDefault(ServerIds.find(peerId, addresses.keySet()), List.of());
     }
 
     /** Answers the requests of one kind from other members. Only before {@link #start}. */

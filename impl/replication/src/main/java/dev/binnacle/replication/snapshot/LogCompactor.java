@@ -15,6 +15,7 @@ import dev.binnacle.statemachine.storage.AppliedState;
 import dev.binnacle.wal.log.RecoveredLog;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -56,7 +57,7 @@ final class LogCompactor implements ApplyObserver {
      *     those of the last 16 intervals
      * @param retainedAfterIndex the entries after this index are also kept
      * @param hasAmpleDiskSpace if not, the log is compacted more often, and keeps nothing for slow followers
-     * @param saveLineage completes when the log may lose the first entry of that term
+     * @param saveLineage tells whether the log may lose the first entry of that term
      */
     record CompactionPolicy(
             long intervalCount,
@@ -64,7 +65,7 @@ final class LogCompactor implements ApplyObserver {
             long catchUpCount,
             LongSupplier retainedAfterIndex,
             BooleanSupplier hasAmpleDiskSpace,
-            LongFunction<CompletionStage<?>> saveLineage) {}
+            LongFunction<CompletionStage<Boolean>> saveLineage) {}
 
     /** @param recovered log of this member at its start */
     LogCompactor(
@@ -111,14 +112,15 @@ final class LogCompactor implements ApplyObserver {
                     new SnapshotMeta(lastIndex, applied.term(), MembershipCodec.membershipOf(applied.members()));
             Invariant.check(throughIndex <= meta.index(), "the log keeps the entries after its snapshot");
             CompletionStage<Long> flushed = applier.database().flushAsync();
-            CompletionStage<?> saved = policy.saveLineage.apply(meta.term());
+            CompletableFuture<Boolean> saved =
+                    policy.saveLineage.apply(meta.term()).toCompletableFuture();
             flushed.thenCombine(saved, (index, done) -> index).whenComplete((flushedIndex, failure) -> {
                 if (failure == null && flushedIndex < meta.index()) {
                     applier.execute(() -> {
                         throw new ContractException("a flush has ended at entry " + flushedIndex + ", although entry "
                                 + meta.index() + " was applied before it");
                     });
-                } else if (failure == null) {
+                } else if (failure == null && saved.getNow(false)) {
                     compactLog(meta, throughIndex);
                 }
                 isRunning.set(false); // MemberRun stops the member when the disk fails

@@ -340,13 +340,13 @@ public final class SnapshotWorker {
     public void install(SnapshotMeta meta) {
         executor.execute(() -> {
             ReceivedSnapshot snapshot = received;
-            if (snapshot == null) {
+            if (snapshot == null || !lineage.saveForSnapshot(meta, receivedLineage)) {
+                discardReceived();
                 report(new Input.SnapshotRestoreFailed(meta));
                 return;
             }
             isReceiving = false; // its file now belongs to the state machine
             received = null;
-            lineage.saveForSnapshot(meta, receivedLineage);
             applier.execute(() -> install(snapshot, meta));
         });
     }

@@ -27,6 +27,8 @@ import java.util.random.RandomGenerator;
  * @param formerId the id that log and database may still carry until the record is complete; 0 for no label
  * @param peers by member id
  * @param peerUrls of the other members, to find them when the database is lost
+ * @param restoredAtMs when a member of a restored cluster got these files, or the time in the order of the rescue under
+ *     which it has run since; 0 if that is unknown
  */
 public record DataDirRecord(
         long id,
@@ -36,7 +38,8 @@ public record DataDirRecord(
         Stage stage,
         long formerId,
         SortedMap<Long, KnownDataDir> peers,
-        List<URI> peerUrls) {
+        List<URI> peerUrls,
+        long restoredAtMs) {
     private static final String FIRST_WORDS = "binnacle data dir, version ";
     private static final int VERSION = 2;
 
@@ -72,7 +75,7 @@ public record DataDirRecord(
     /** A record with a new id, in the stage {@link Stage#CREATING}. */
     public static DataDirRecord create(RandomGenerator random, int generation, Origin origin, List<URI> peerUrls) {
         return new DataDirRecord(
-                random.nextLong() | 1, generation, origin, 0, Stage.CREATING, 0, new TreeMap<>(), peerUrls);
+                random.nextLong() | 1, generation, origin, 0, Stage.CREATING, 0, new TreeMap<>(), peerUrls, 0);
     }
 
     public Label label() {
@@ -80,26 +83,27 @@ public record DataDirRecord(
     }
 
     DataDirRecord withStage(Stage next, long labelledId) {
-        return new DataDirRecord(id, generation, origin, history, next, labelledId, peers, peerUrls);
+        return new DataDirRecord(id, generation, origin, history, next, labelledId, peers, peerUrls, restoredAtMs);
     }
 
     DataDirRecord withHistory(long next) {
-        return new DataDirRecord(id, generation, origin, next, stage, formerId, peers, peerUrls);
+        return new DataDirRecord(id, generation, origin, next, stage, formerId, peers, peerUrls, restoredAtMs);
     }
 
     public DataDirRecord withPeer(long memberId, KnownDataDir dataDir) {
         SortedMap<Long, KnownDataDir> more = new TreeMap<>(peers);
         more.put(memberId, dataDir);
-        return new DataDirRecord(id, generation, origin, history, stage, formerId, more, peerUrls);
+        return new DataDirRecord(id, generation, origin, history, stage, formerId, more, peerUrls, restoredAtMs);
     }
 
     /** The record of the same data dir, once a backup has been restored into it. */
     public DataDirRecord restored() {
-        return new DataDirRecord(id, generation, Origin.RESTORED, 0, stage, formerId, peers, peerUrls);
+        return new DataDirRecord(id, generation, Origin.RESTORED, 0, stage, formerId, peers, peerUrls, restoredAtMs);
     }
 
     public DataDirRecord withPeers(Map<Long, KnownDataDir> dataDirs) {
-        return new DataDirRecord(id, generation, origin, history, stage, formerId, new TreeMap<>(dataDirs), peerUrls);
+        return new DataDirRecord(
+                id, generation, origin, history, stage, formerId, new TreeMap<>(dataDirs), peerUrls, restoredAtMs);
     }
 
     /** The data dirs of the other members, and this one under {@code memberId}. */
@@ -108,7 +112,11 @@ public record DataDirRecord(
     }
 
     public DataDirRecord withPeerUrls(List<URI> urls) {
-        return new DataDirRecord(id, generation, origin, history, stage, formerId, peers, urls);
+        return new DataDirRecord(id, generation, origin, history, stage, formerId, peers, urls, restoredAtMs);
+    }
+
+    public DataDirRecord restoredAt(long timeMs) {
+        return new DataDirRecord(id, generation, origin, history, stage, formerId, peers, peerUrls, timeMs);
     }
 
     /** Whether the log or the database with this label is a part of this data dir. */
@@ -132,7 +140,7 @@ public record DataDirRecord(
                 .append(stage.name().toLowerCase(Locale.ROOT))
                 .append("\nformer-id ")
                 .append(Long.toHexString(formerId))
-                .append('\n');
+                .append(restoredAtMs == 0 ? "\n" : "\nrestored-at " + restoredAtMs + "\n");
         peers.forEach((memberId, known) -> text.append("peer " + Long.toHexString(memberId) + " " + known.generation
                 + " " + Long.toHexString(known.id) + "\n"));
         peerUrls.forEach(url -> text.append("url ").append(url).append('\n'));
@@ -176,7 +184,8 @@ public record DataDirRecord(
                 Stage.valueOf(field.apply("stage")),
                 hex(field.apply("former-id")),
                 peers,
-                urls));
+                urls,
+                Long.parseLong(fields.getOrDefault("restored-at", "0"))));
     }
 
     private static long hex(String digits) {

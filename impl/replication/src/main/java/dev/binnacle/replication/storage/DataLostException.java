@@ -23,17 +23,20 @@ public final class DataLostException extends RuntimeException {
         PEERS,
         /** As {@link #PEERS}, but the member has begun a new, empty cluster with other members. */
         FORMER_CLUSTER,
-        /** The member has no files, or has never used them. So it may join a restored cluster that it finds. */
-        UNUSED_FILES
+        /** The member has never used its files. It sets them aside, and looks for its cluster as an empty one. */
+        UNUSED_FILES,
+        /** The member serves in a history that its cluster has outgrown. Only an operator may give up its writes. */
+        OUTGROWN
     }
 
-    private DataLostException(Evidence evidence, String finding, List<URI> witnesses) {
+    /** @param finding has no remedy, here and below */
+    public DataLostException(Evidence evidence, String finding, List<URI> witnesses) {
         super(finding);
         this.evidence = evidence;
         this.witnesses = List.copyOf(witnesses);
     }
 
-    /** A loss that the leader has noticed. The finding has no remedy, here and below. */
+    /** A loss that the leader has noticed. */
     public DataLostException(String finding) {
         this(finding, List.of());
     }
@@ -51,14 +54,6 @@ public final class DataLostException extends RuntimeException {
     public static DataLostException ofOldDatabase(String context, long appliedIndex, RecoveredLog log) {
         return ofFiles(context + "the database is older than the log: it ends at entry " + appliedIndex
                 + ", and the log begins after entry " + log.snapshot().index());
-    }
-
-    public static DataLostException ofUnusedFiles(String finding, List<URI> witnesses) {
-        return new DataLostException(Evidence.UNUSED_FILES, finding, witnesses);
-    }
-
-    public static DataLostException ofFormerCluster(String finding, List<URI> witnesses) {
-        return new DataLostException(Evidence.FORMER_CLUSTER, finding, witnesses);
     }
 
     public Evidence evidence() {

@@ -2,9 +2,10 @@ package dev.binnacle.replication.storage;
 
 import dev.binnacle.replication.config.MemberPaths;
 import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.rules.StartRules;
+import dev.binnacle.replication.rules.StartRules.PartState;
+import dev.binnacle.replication.rules.StartRules.RecordState;
 import dev.binnacle.replication.storage.MemberFiles.Part;
-import dev.binnacle.replication.storage.StartRules.PartState;
-import dev.binnacle.replication.storage.StartRules.RecordState;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.statemachine.storage.DatabaseDamagedException;

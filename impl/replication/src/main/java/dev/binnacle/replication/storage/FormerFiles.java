@@ -1,9 +1,10 @@
 package dev.binnacle.replication.storage;
 
+import dev.binnacle.replication.rules.StartRules;
+import dev.binnacle.replication.rules.StartRules.PartState;
+import dev.binnacle.replication.rules.StartRules.RecordState;
 import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.DataDirRecord.Stage;
-import dev.binnacle.replication.storage.StartRules.PartState;
-import dev.binnacle.replication.storage.StartRules.RecordState;
 import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.WalIdentity;
 import java.io.IOException;

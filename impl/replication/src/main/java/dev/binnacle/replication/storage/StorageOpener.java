@@ -3,11 +3,13 @@ package dev.binnacle.replication.storage;
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.rules.StartRules;
+import dev.binnacle.replication.rules.StartRules.PartState;
+import dev.binnacle.replication.rules.StartRules.RecordState;
 import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.DataDirRecord.Stage;
+import dev.binnacle.replication.storage.DataLostException.Evidence;
 import dev.binnacle.replication.storage.MemberFiles.Part;
-import dev.binnacle.replication.storage.StartRules.PartState;
-import dev.binnacle.replication.storage.StartRules.RecordState;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.storage.AppliedState;
 import dev.binnacle.statemachine.storage.DurableState;
@@ -20,6 +22,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,8 +39,14 @@ public final class StorageOpener<D extends DurableState> {
     private final ReplicaConfig config;
     private final MemberFiles<D> files;
     private final RandomGenerator random;
+    private final LongSupplier wallTimeMs;
 
     public StorageOpener(ReplicaConfig config, MemberFiles<D> files, RandomGenerator random) {
+        this(config, files, random, () -> 0);
+    }
+
+    public StorageOpener(ReplicaConfig config, MemberFiles<D> files, RandomGenerator random, LongSupplier wallTimeMs) {
+        this.wallTimeMs = wallTimeMs;
         this.config = config;
         this.files = files;
         this.random = random;
@@ -92,13 +101,10 @@ public final class StorageOpener<D extends DurableState> {
         if (action == StartRules.Action.REFUSE) {
             throw new StartException("this data dir was restored, but " + found.problem() + "; no file was changed."
                     + " Mount the missing volume, or give --wal-dir a directory without a log, or restore again");
-        } else if (action == StartRules.Action.HEAL && record != null && found.recordState() == RecordState.REPLACING) {
-            // No leader gives out generation 0. The member was about to join a restored cluster, or with a new id.
-            throw record.generation() == 0
-                    ? DataLostException.ofUnusedFiles(found.problem(), List.of())
-                    : DataLostException.ofFiles(found.problem());
         } else if (action == StartRules.Action.HEAL) {
-            throw DataLostException.ofFiles(found.problem());
+            // No leader gives out generation 0. The member was about to begin as an empty one, or with a new id.
+            boolean isUnused = record != null && record.stage() == Stage.REPLACING && record.generation() == 0;
+            throw new DataLostException(isUnused ? Evidence.UNUSED_FILES : Evidence.FILES, found.problem(), List.of());
         }
         return found;
     }
@@ -182,25 +188,52 @@ public final class StorageOpener<D extends DurableState> {
         ClusterMember self =
                 ClusterMember.find(state.members(), state.identity().memberId());
         Invariant.check(
-                generation > 0 || state.history() != 0 || (self != null && self.isNewlyAdded()),
-                "files are replaced only for a new generation, a restored cluster or a new member");
+                generation > 0 || (self != null && self.isNewlyAdded()),
+                "files are replaced only for a new generation or a new member");
+        List<URI> urls =
+                DataDirRecord.urlsOfOthers(state.members(), state.identity().memberId());
+        DataDirRecord record = setAside(generation, state.history(), urls);
+        files.writeLabel(Part.LOG, record.label().encode());
+        Findings found = read();
+        WriteAheadLog wal = files.openLog(state.identity());
+        return withDatabase(found, wal, wal.recovered(), state.members(), record);
+    }
+
+    /** Leaves an empty data dir with a new id, and returns its record. */
+    public DataDirRecord setAside(int generation, long history, List<URI> peerUrls) throws IOException, StartException {
         Findings lost = read();
         FormerFiles former = FormerFiles.of(lost, files);
         if (former == FormerFiles.WITH_DATA) {
             files.deleteSetAside();
         }
-        List<URI> urls =
-                DataDirRecord.urlsOfOthers(state.members(), state.identity().memberId());
         DataDirRecord record =
-                DataDirRecord.create(random, generation, Origin.EMPTY, urls).withHistory(state.history());
+                DataDirRecord.create(random, generation, Origin.EMPTY, peerUrls).withHistory(history);
         Invariant.check(record.id() != lost.id(), "new files get a new id");
         files.writeRecord(record.withStage(Stage.REPLACING, 0).encode());
         files.setAside(former != FormerFiles.EMPTY);
         files.writeRecord(record.encode());
-        files.writeLabel(Part.LOG, record.label().encode());
-        Findings found = read();
-        WriteAheadLog wal = files.openLog(state.identity());
-        return withDatabase(found, wal, wal.recovered(), state.members(), record);
+        return record;
+    }
+
+    /** Stores that the files of a restored cluster run under this order of a rescue. Closes them if that fails. */
+    public MemberStorage<D> underOrder(MemberStorage<D> storage, long orderedAtMs) throws IOException {
+        DataDirRecord record = storage.dataDir().restoredAt(orderedAtMs);
+        if (record.history() == 0 || record.equals(storage.dataDir())) {
+            return storage;
+        }
+        try {
+            files.writeRecord(record.encode());
+        } catch (IOException e) {
+            storage.close();
+            throw e;
+        }
+        return new MemberStorage<>(
+                storage.identity(),
+                record,
+                storage.wal(),
+                storage.backend(),
+                storage.recovered(),
+                storage.initialMembers());
     }
 
     /** Closes {@code wal} if it fails. */
@@ -261,7 +294,9 @@ public final class StorageOpener<D extends DurableState> {
         files.writeRecord(record.encode());
         files.writeLabel(Part.LOG, record.label().encode());
         files.writeLabel(Part.DATABASE, record.label().encode());
-        DataDirRecord completed = record.withStage(Stage.COMPLETE, 0);
+        boolean isOfRestore = record.history() != 0 && record.origin() != Origin.EARLIER;
+        DataDirRecord completed =
+                record.withStage(Stage.COMPLETE, 0).restoredAt(isOfRestore ? wallTimeMs.getAsLong() : 0);
         files.writeRecord(completed.encode());
         return completed;
     }

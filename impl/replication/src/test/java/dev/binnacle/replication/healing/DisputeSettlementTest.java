@@ -38,7 +38,8 @@ class DisputeSettlementTest {
                     DataDirRecord.Stage.COMPLETE,
                     0,
                     new TreeMap<>(),
-                    List.of()),
+                    List.of(),
+                    0),
             bytes -> {},
             Members.peerUrl(1),
             () -> node.applied().members(),
@@ -108,6 +109,16 @@ class DisputeSettlementTest {
         meet(2L, 3L);
 
         assertWaits("may have a majority too");
+    }
+
+    @Test
+    void a_member_that_serves_alone_stops_when_it_meets_the_cluster_that_has_grown_since() {
+        start(1);
+        node.lead();
+
+        meet(2L, 3L);
+
+        assertThat(losses).map(DataLostException::evidence).containsExactly(DataLostException.Evidence.OUTGROWN);
     }
 
     @Test

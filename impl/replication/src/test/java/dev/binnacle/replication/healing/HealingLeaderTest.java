@@ -35,7 +35,7 @@ class HealingLeaderTest {
     private final List<DataLostException> losses = new ArrayList<>();
     private final PeerAdmission admission = new PeerAdmission(
             new DataDirRecord(
-                    0x11, 0, Origin.EMPTY, HISTORY, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of()),
+                    0x11, 0, Origin.EMPTY, HISTORY, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of(), 0),
             bytes -> {},
             Members.peerUrl(1),
             () -> node.applied().members(),

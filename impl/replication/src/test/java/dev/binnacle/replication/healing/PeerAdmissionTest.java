@@ -33,7 +33,7 @@ class PeerAdmissionTest {
         Side(long memberId, long dataDirId, int generation, Origin origin) {
             this.memberId = memberId;
             var record = new DataDirRecord(
-                    dataDirId, generation, origin, 0, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of());
+                    dataDirId, generation, origin, 0, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of(), 0);
             this.admission = new PeerAdmission(
                     record,
                     this::write,

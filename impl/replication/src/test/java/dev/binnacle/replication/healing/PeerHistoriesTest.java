@@ -41,7 +41,7 @@ class PeerHistoriesTest {
 
     private PeerAdmission admission(Origin origin, int generation, long history) {
         var record = new DataDirRecord(
-                0x11, generation, origin, history, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of());
+                0x11, generation, origin, history, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of(), 0);
         return new PeerAdmission(record, written::add, Members.peerUrl(1), () -> members, () -> writes, losses::add);
     }
 
@@ -56,8 +56,8 @@ class PeerHistoriesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "EMPTY, 0, 0, UNUSED_FILES",
-        "EMPTY, 0, 77, UNUSED_FILES",
+        "EMPTY, 0, 0, PEERS",
+        "EMPTY, 0, 77, PEERS",
         "EMPTY, 77, 77, PEERS",
         "EARLIER, 0, 0, PEERS",
         "EMPTY, 77, 0,",

@@ -13,6 +13,7 @@ import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.peer.PeerRpcCodec.IdAndFlag;
 import dev.binnacle.replication.peer.PeerRpcCodec.NewGeneration;
+import dev.binnacle.replication.rules.StartRules;
 import dev.binnacle.replication.runtime.ManualClock;
 import dev.binnacle.replication.runtime.ManualExecutor;
 import dev.binnacle.replication.runtime.Worker;
@@ -20,7 +21,6 @@ import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.Label;
-import dev.binnacle.replication.storage.StartRules;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.wal.format.WalIdentity;
@@ -220,7 +220,8 @@ class ReplacementRequestTest {
     @CsvSource({"true, false", "false, true"})
     void the_member_waits_for_a_former_cluster_for_as_long_as_its_witness_answers(
             boolean isWitnessAnswering, boolean beginsAnew) {
-        loss = DataLostException.ofFormerCluster("known in a former cluster", List.of(THIRD));
+        loss = new DataLostException(
+                DataLostException.Evidence.FORMER_CLUSTER, "known in a former cluster", List.of(THIRD));
         run(SECOND, THIRD);
 
         for (int round = 0; round < 24 && !result.isDone(); round++) { // six seconds
@@ -232,26 +233,30 @@ class ReplacementRequestTest {
     }
 
     @Test
-    void a_member_with_unused_files_joins_a_restored_cluster_without_a_new_generation() {
-        loss = DataLostException.ofUnusedFiles("it has none", List.of());
-        run(SECOND);
+    void one_answer_of_a_restored_member_that_has_never_met_this_one_gives_it_no_identity() {
+        loss = new DataLostException("known with another data dir", List.of(THIRD));
+        run(SECOND, THIRD);
 
         tellMembers(SECOND, new ClusterMembers(9, NEVER_RUN, 77));
+        requestTo(SECOND).refuse(RequestFailure.MEMBER_NOT_FOUND);
+        clock.advanceMs(10_000);
 
-        InitialState state = new InitialState(IDENTITY, NEVER_RUN, List.of(), 77);
-        assertThat(result).isCompletedWithValue(Optional.of(new ReplacementRequest.Granted(state, 0)));
+        assertThat(result).isNotDone();
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 77, false", "true, 0, false", "true, 77, true"})
-    void every_other_member_needs_a_new_generation(boolean areFilesUnused, long clusterHistory, boolean hasStarted) {
-        loss = areFilesUnused ? DataLostException.ofUnusedFiles("it has none", List.of()) : loss;
-        ClusterMember self = hasStarted ? Members.voter(1) : Members.unstarted(1);
-        run(SECOND);
+    @CsvSource({"0, true", "66, true", "77, false"})
+    void the_word_of_a_witness_does_not_keep_an_empty_member_from_another_restore(long ofWitness, boolean looksAgain) {
+        loss = new DataLostException("known with another data dir", List.of(THIRD));
+        run(SECOND, THIRD);
+        tellMembers(THIRD, new ClusterMembers(9, CLUSTER.members(), ofWitness));
 
-        tellMembers(SECOND, new ClusterMembers(9, List.of(self), clusterHistory));
+        tellMembers(SECOND, new ClusterMembers(9, NEVER_RUN, 77));
+        requestTo(SECOND).refuse(RequestFailure.MEMBER_NOT_FOUND);
+        clock.settle();
 
-        assertThat(requestTo(SECOND).method()).isEqualTo(PeerRpcCodec.REPLACE_DATA_DIR.method());
+        assertThat(result.isDone()).isEqualTo(looksAgain);
+        assertThat(result.getNow(Optional.empty())).isEmpty();
     }
 
     @Test

@@ -14,6 +14,7 @@ import dev.binnacle.raft.SnapshotMeta;
 import dev.binnacle.replication.fake.FakeCore;
 import dev.binnacle.replication.fake.MemoryFile;
 import dev.binnacle.replication.storage.ChecksummedText;
+import dev.binnacle.replication.storage.ProposalHeader;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.RecoveredLog;
 import java.util.ArrayList;
@@ -83,8 +84,46 @@ class LineageGuardTest {
         Lineage first = member(one, oneCommit).own().current();
         Lineage second = member(other, otherCommit).own().current();
 
-        assertThat(first.divergenceFrom(second).isPresent()).isEqualTo(diverges);
-        assertThat(second.divergenceFrom(first).isPresent()).isEqualTo(diverges);
+        assertThat(first.divergenceFrom(second, true).isPresent()).isEqualTo(diverges);
+        assertThat(second.divergenceFrom(first, true).isPresent()).isEqualTo(diverges);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1a 2b 4c 4c, 4, 1a 2b 3d, true",
+        "1a 2b 3c 3c, 4, 1a 2b 3d 3d 3d, true",
+        "1a 2b 3c 3c, 4, 1a 2b 3c 3c, true",
+        "1a 2b 3c 4d, 3, 1a 2b 3c 4d, false"
+    })
+    void a_lost_mark_counts_as_different_until_a_later_one_is_shared(
+            String forgetful, int compactedCount, String other, boolean diverges) {
+        Lineage first = member(forgetful, compactedCount, compactedCount).own().current();
+        Lineage second = member(other, other.split(" ", -1).length).own().current();
+
+        assertThat(first.divergenceFrom(second, false).isPresent()).isEqualTo(diverges);
+        assertThat(second.divergenceFrom(first, true).isPresent()).isEqualTo(diverges);
+    }
+
+    @Test
+    void a_term_that_an_excerpt_leaves_out_is_not_lost() {
+        Lineage ahead = member("1a 2b 3c 4d", 4).own().current().excerpt(1, 0);
+
+        assertThat(member("1a 2b", 2).own().current().divergenceFrom(ahead, false))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9, 1", "0, 0"})
+    void a_write_in_the_log_shows_that_its_term_has_a_committed_entry(long proposerId, long commitIndex) {
+        List<Entry> entries = List.of(
+                new Entry(1, 2, EntryKind.NOOP, LeaderMark.payloadOf(4)),
+                new Entry(2, 2, EntryKind.COMMAND, ProposalHeader.prepend(proposerId, 1, new byte[1])));
+        var log = new RecoveredLog(
+                HardState.INITIAL, new SnapshotMeta(0, 0, Membership.EMPTY), entries, new WalIdentity(1, 1));
+
+        var own = new OwnLineage(new LineageFile(file, dataDirId), log, 0, LeaderMark.payloadOf(0));
+
+        assertThat(own.current().commitIndex()).isEqualTo(commitIndex);
     }
 
     @Test
@@ -147,7 +186,7 @@ class LineageGuardTest {
     void one_write_in_a_term_keeps_its_mark_over_compactions_and_a_restart() {
         OwnLineage before = member("1a 2b", 2).own();
         file.isFull = true;
-        assertThat(before.saveThrough(2, Runnable::run)).isCompleted();
+        assertThat(before.saveThrough(2, Runnable::run)).isCompletedWithValue(false);
         file.isFull = false;
         before.saveThrough(2, Runnable::run);
         before.saveThrough(2, Runnable::run);
@@ -172,7 +211,7 @@ class LineageGuardTest {
         member("1a 2b", 2).own().saveThrough(2, Runnable::run);
         String log = "1a 2b 2b 3c 4d 4d 5e";
 
-        assertThat(member(log, 7, 6).findsDivergence(2, member(log, 7).own().current(), List.of()))
+        assertThat(member(log, 7, 6).findsDivergence(2, member(log, 7).own().current(), true, List.of()))
                 .isFalse();
     }
 

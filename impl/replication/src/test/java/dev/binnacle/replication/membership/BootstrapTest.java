@@ -14,6 +14,7 @@ import dev.binnacle.replication.peer.PeerClient;
 import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
+import dev.binnacle.replication.rules.StartRules;
 import dev.binnacle.replication.runtime.ManualClock;
 import dev.binnacle.replication.runtime.ManualExecutor;
 import dev.binnacle.replication.runtime.Worker;
@@ -25,7 +26,6 @@ import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.Label;
-import dev.binnacle.replication.storage.StartRules;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.wal.format.WalIdentity;
@@ -65,7 +65,7 @@ class BootstrapTest {
     }
 
     private static DataDirRecord recordOf(Origin origin, long history) {
-        return new DataDirRecord(5, 0, origin, history, DataDirRecord.Stage.CREATING, 0, new TreeMap<>(), List.of());
+        return new DataDirRecord(5, 0, origin, history, DataDirRecord.Stage.CREATING, 0, new TreeMap<>(), List.of(), 0);
     }
 
     private CompletableFuture<InitialState> start(Settings settings) {

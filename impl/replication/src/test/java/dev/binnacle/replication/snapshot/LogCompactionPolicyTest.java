@@ -31,7 +31,7 @@ class LogCompactionPolicyTest {
                 catchUpCount,
                 () -> retainedAfterIndex,
                 () -> hasAmpleDiskSpace,
-                CompletableFuture::completedFuture);
+                term -> CompletableFuture.completedFuture(true));
         ReplicaContext<?> context = node.context;
         context.applier()
                 .addObserver(new LogCompactor(

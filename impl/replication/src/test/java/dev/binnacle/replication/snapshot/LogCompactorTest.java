@@ -36,8 +36,9 @@ class LogCompactorTest {
     Path directory;
 
     @ParameterizedTest
-    @CsvSource({"true, 11", "false, 1"})
-    void the_log_keeps_applied_entries_only_while_the_disk_has_room(boolean hasRoom, int segmentCount) {
+    @CsvSource({"true, true, 11", "false, true, 1", "false, false, 11"})
+    void the_log_keeps_applied_entries_only_while_the_disk_has_room_or_their_marks_are_not_saved(
+            boolean hasRoom, boolean areMarksSaved, int segmentCount) {
         WalConfig config = new WalConfig(directory.resolve("wal"), new WalIdentity(1, 1), 1, WalConfig.BLOCK_BYTES_MIN);
         try (WriteAheadLog log = PlainFileLog.open(config, new FileSystemStorage())) {
             FakeStateMachine machine = new FakeStateMachine();
@@ -63,7 +64,7 @@ class LogCompactorTest {
                     5_000,
                     () -> Long.MAX_VALUE,
                     () -> hasRoom,
-                    CompletableFuture::completedFuture);
+                    term -> CompletableFuture.completedFuture(areMarksSaved));
             LogCompactor compactor = new LogCompactor(
                     new ManualClock(), applier, wal, new ConsensusInbox(16, signal), log.recovered(), policy);
             for (int index = 1; index <= ENTRY_COUNT; index++) {

@@ -44,7 +44,8 @@ class DataDirRecordTest {
                         DataDirRecord.Stage.LABELLING,
                         0,
                         new TreeMap<>(),
-                        List.of(URI.create("https://m2:2380")))
+                        List.of(URI.create("https://m2:2380")),
+                        0)
                 .withPeer(0x8e9e05c52164694dL, new DataDirRecord.KnownDataDir(1, 0x2b));
 
         assertThat(DataDirRecord.decode(VERSION_1.getBytes(UTF_8))).contains(record);

@@ -206,7 +206,8 @@ final class SimulatedDataDir {
 
     /** Whether there is a database with members, which the log continues. */
     boolean isWhole() {
-        return database.contents().appliedIndex() >= Math.max(1, log.confirmed().base().index());
+        return database.contents().appliedIndex()
+                >= Math.max(1, log.confirmed().base().index());
     }
 
     /** A copy of the database to which all entries of the log are applied, as a rescue does it. */

@@ -79,7 +79,8 @@ final class SimulatedRescue implements InitialData, SurvivorRestore {
 
     @Override
     public void restore(List<ClusterMember> members, DataDirRecord record) throws IOException {
-        long nowMs = SimulatedProcess.FIRST_WALL_TIME_MS + machine.context().events().nowMs() + machine.clockJumpMs();
+        long nowMs =
+                SimulatedProcess.FIRST_WALL_TIME_MS + machine.context().events().nowMs() + machine.clockJumpMs();
         SnapshotRestore.Contents contents = SnapshotRestore.atTime(
                 SimulatedRestore.contentsOf(Objects.requireNonNull(setAside)),
                 Math.max(nowMs, decidedAt.toEpochMilli()),

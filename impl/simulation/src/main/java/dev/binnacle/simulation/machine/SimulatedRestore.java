@@ -26,8 +26,8 @@ final class SimulatedRestore {
             MemoryBackend backup, Machine machine, List<Machine> all, boolean isForClients, SimulationRandom random) {
         try {
             List<Integer> listed = all.stream().map(Machine::number).toList();
-            InitialState state =
-                    InitialState.ofNewCluster(machine.flags().config(listed, false).replica());
+            InitialState state = InitialState.ofNewCluster(
+                    machine.flags().config(listed, false).replica());
             List<URI> others =
                     DataDirRecord.urlsOfOthers(state.members(), state.identity().memberId());
             machine.dataDir()

@@ -31,8 +31,7 @@ final class StoryCluster {
     private final Set<Machine> running = new LinkedHashSet<>();
 
     /** @param time lets so many milliseconds pass */
-    StoryCluster(
-            Story story, SimulationScenario scenario, EventQueue events, Timeline timeline, LongConsumer time) {
+    StoryCluster(Story story, SimulationScenario scenario, EventQueue events, Timeline timeline, LongConsumer time) {
         this.story = story;
         this.time = time;
         this.random = new SimulationRandom(~scenario.seed()).split();
@@ -142,7 +141,9 @@ final class StoryCluster {
                 case 0 -> machine.crashFor(durationMs);
                 case 1 -> machine.crashDuringWrite(random.between(1, 5), durationMs);
                 case 2 -> machine.pause(durationMs);
-                default -> context.network().setCut(machine.number(), random.pick(machines).number(), true);
+                default ->
+                    context.network()
+                            .setCut(machine.number(), random.pick(machines).number(), true);
             }
             write(random.between(1, 4));
             running.stream().filter(Machine::acceptsCalls).forEach(each -> judge.read(each, () -> {}));

@@ -156,14 +156,18 @@ public final class StoryPlayer {
     }
 
     private void grow() {
-        Machine added = cluster.addMachine();
+        add(cluster.addMachine(), cluster.machine(1));
+        cluster.runOnly(cluster.machines);
+        cluster.requireService(cluster.machines, "after an addition");
+    }
+
+    /** Has no effect if the cluster lists that machine. */
+    private void add(Machine added, Machine via) {
         var addition = MemberAddRequest.newBuilder()
                 .addPeerURLs(added.peerUrl().toString())
                 .build();
-        PodSet.call(cluster.machine(1), ClusterGrpc.getMemberAddMethod(), addition, response -> {});
+        PodSet.call(via, ClusterGrpc.getMemberAddMethod(), addition, response -> {});
         cluster.pass(300);
-        cluster.runOnly(cluster.machines);
-        cluster.requireService(cluster.machines, "after an addition");
     }
 
     private void remove(Machine machine) {
@@ -203,13 +207,21 @@ public final class StoryPlayer {
         }
         boolean doAllWait = waiting.size() == members.size();
         Predicate<Machine> namesCause = machine -> isTrueCause(machine.hindrance());
-        if (!mayWait() || !(doAllWait ? waiting.stream().anyMatch(namesCause) : waiting.stream().allMatch(namesCause))) {
+        if (!mayWait()
+                || !(doAllWait
+                        ? waiting.stream().anyMatch(namesCause)
+                        : waiting.stream().allMatch(namesCause))) {
             throw new InvariantViolation("ServesOrSaysWhy", "not every member serves: " + cluster.hindrances());
         }
         if (doAllWait) {
             operator.beginAgain();
         } else {
             operator.emptyToHeal(waiting);
+            Machine serving = members.stream()
+                    .filter(member -> !waiting.contains(member))
+                    .findFirst()
+                    .orElseThrow();
+            waiting.forEach(machine -> add(machine, serving)); // its addition may be among the lost writes
         }
         cluster.runOnly(doAllWait ? cluster.machines : members);
         cluster.requireService(members, "after the remedy");
@@ -222,12 +234,13 @@ public final class StoryPlayer {
                 || story.mixesMoments()
                 || story.runsThroughEvent()
                 || story.steps().stream()
-                        .anyMatch(step -> step.verb() == Verb.RESTORE && !step.word(0).equals("rrr"));
+                        .anyMatch(step ->
+                                step.verb() == Verb.RESTORE && !step.word(0).equals("rrr"));
     }
 
     private boolean isTrueCause(String hindrance) {
         if (hindrance.contains("gone back in time")) {
-            return story.has(Verb.BACK, Verb.FORGET);
+            return story.has(Verb.BACK, Verb.FORGET) || Exemption.of(story).isPresent();
         } else if (hindrance.contains("is refused") || hindrance.contains("a cluster of its own")) {
             return story.has(Verb.RESTORE, Verb.EMPTY);
         }

@@ -26,7 +26,8 @@ final class StoryProcedures {
 
     void takeSnapshots() {
         Map<Machine, SimulatedDataDir.Snapshot> snapshots = new HashMap<>();
-        cluster.machines.forEach(machine -> snapshots.put(machine, machine.dataDir().takeSnapshot(cluster.random)));
+        cluster.machines.forEach(
+                machine -> snapshots.put(machine, machine.dataDir().takeSnapshot(cluster.random)));
         moments.add(snapshots);
     }
 
@@ -88,10 +89,11 @@ final class StoryProcedures {
         }
     }
 
-    /** While the cluster runs, the operator gives up no write: all of them are older than the survivor, or the order. */
+    /** If the cluster runs, the order gives up no write. */
     void rescue(Machine survivor) {
         cluster.pass(1_500); // an order names a whole second, and comes after the event
-        Instant decidedAt = Instant.ofEpochMilli(SimulatedProcess.FIRST_WALL_TIME_MS + cluster.context.events().nowMs())
+        Instant decidedAt = Instant.ofEpochMilli(SimulatedProcess.FIRST_WALL_TIME_MS
+                        + cluster.context.events().nowMs())
                 .truncatedTo(ChronoUnit.SECONDS);
         for (Machine machine : cluster.machines) {
             rescues.put(machine, new SimulatedRescue(machine, survivor, cluster.machines, decidedAt));
@@ -120,9 +122,11 @@ final class StoryProcedures {
     void beginAgain() {
         cluster.runOnly(List.of());
         List<String> acknowledged = judge.acknowledgedKeys();
-        Comparator<Machine> byWrites = Comparator.comparing(machine -> SimulatedRestore.keysOf(machine.dataDir().withWholeLog())
-                .containsAll(acknowledged));
-        List<Machine> intact = cluster.machines.stream().filter(machine -> machine.dataDir().isWhole()).toList();
+        Comparator<Machine> byWrites = Comparator.comparing(machine ->
+                SimulatedRestore.keysOf(machine.dataDir().withWholeLog()).containsAll(acknowledged));
+        List<Machine> intact = cluster.machines.stream()
+                .filter(machine -> machine.dataDir().isWhole())
+                .toList();
         if (intact.isEmpty()) {
             restore("r".repeat(cluster.machines.size()), true);
             return;

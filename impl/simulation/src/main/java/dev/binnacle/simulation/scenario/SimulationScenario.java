@@ -109,7 +109,9 @@ public record SimulationScenario(
     public Optional<Story> story() {
         List<StoryFamily> families = ending.families();
         SimulationRandom random = new SimulationRandom(seed).split();
-        return families.isEmpty() ? Optional.empty() : Optional.of(random.pick(random.pick(families).stories()));
+        return families.isEmpty()
+                ? Optional.empty()
+                : Optional.of(random.pick(random.pick(families).stories()));
     }
 
     public SimulationScenario withActions(List<ScenarioAction> others) {

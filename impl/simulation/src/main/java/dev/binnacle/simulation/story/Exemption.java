@@ -14,7 +14,8 @@ public enum Exemption {
     TWO_MAJORITIES("The voters of two snapshots differ so much that each has a majority without the other."),
     /** The judge allows only the first half of it: it ignores reads until the first write is acknowledged. */
     RUNNING_LEADER("A leader runs through the event."),
-    NO_MARKS("A leader is restored with its memory, or neither of two members has the mark of an entry."),
+    NO_MARKS("A leader is restored with its memory, a member runs a release without marks, or both of two members lack"
+            + " them."),
     /** No story has it, because the client of the stories reads only linearizably. */
     EARLY_READ("A member serves before it has met the other history."),
     NO_WITNESS("A loss that no running member can know of.");
@@ -36,12 +37,14 @@ public enum Exemption {
         boolean hasSnapshot = false;
         boolean haveAllMet = true;
         boolean isBack = false;
+        boolean hasRunSince = false;
         Set<Integer> forgetful = new HashSet<>();
         for (Step step : story.steps()) {
             hasSnapshot |= step.verb() == Verb.SNAPSHOT;
             grownCount += hasSnapshot && step.verb() == Verb.GROW ? 1 : 0;
             isBack |= step.verb() == Verb.BACK;
             haveAllMet = step.verb() != Verb.RESTORE && (haveAllMet || step.verb() == Verb.SERVE);
+            hasRunSince |= isBack && (step.verb() == Verb.RUN || step.verb() == Verb.SERVE);
             if (step.verb() == Verb.FORGET) {
                 forgetful.addAll(step.members());
             }
@@ -49,7 +52,7 @@ public enum Exemption {
                 return Optional.of(TWO_MAJORITIES);
             } else if (step.verb() == Verb.EMPTY && !haveAllMet && story.state().equals("new")) {
                 return Optional.of(NO_WITNESS); // with auto, a member waits for the answers of all
-            } else if (step.verb() == Verb.FORGET && isBack && forgetful.size() > 1) {
+            } else if (step.verb() == Verb.FORGET && hasRunSince && forgetful.size() > 1) {
                 return Optional.of(NO_MARKS);
             }
         }

@@ -26,7 +26,9 @@ public enum StoryFamily {
                     List.of("", "; write; write"),
                     List.of("; run 23", "; run 13", "; run 12; forget 1; run 13", "; run 123")),
             product(
-                    List.of("found 3 new; snapshot; stop; serve 123; snapshot", "found 3 auto; snapshot; write; snapshot"),
+                    List.of(
+                            "found 3 new; snapshot; stop; serve 123; snapshot",
+                            "found 3 auto; snapshot; write; snapshot"),
                     List.of("; stop; back 00 00 11", "; stop; back 11 00 00", "; stop; back 00 00 00"),
                     Parts.EMPTIED,
                     Parts.PAIRS),
@@ -179,7 +181,8 @@ public enum StoryFamily {
                 List.of("write; snapshot;"),
                 List.of("stop; serve 123;", "stop; serve 123; stop; serve 123;"),
                 List.of("write; snapshot;"));
-        static final List<String> BACKED_UP = List.of("found 3 new; snapshot; write;", "found 3 auto; snapshot; write;");
+        static final List<String> BACKED_UP =
+                List.of("found 3 new; snapshot; write;", "found 3 auto; snapshot; write;");
         static final List<String> VOLUMES = List.of("00", "01", "10", "11");
         static final List<String> PAIRS = List.of("; run 12", "; run 23", "; run 13");
         static final List<String> EMPTIED = List.of("; run 12; empty 1", "; run 12; empty 2", "; run 12; empty 3");

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
+import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.Output.RejectionReason;
+import dev.binnacle.raft.RoleName;
 import dev.binnacle.replication.BareReplica;
 import dev.binnacle.replication.consensus.ConsensusInbox;
 import dev.binnacle.replication.fake.FakeCore;
@@ -49,6 +51,26 @@ class ClientRequestsTest {
         return core.inputsOf(Input.Proposed.class).stream()
                 .flatMap(batch -> batch.payloads().stream())
                 .toList();
+    }
+
+    @Test
+    void a_leader_appends_no_write_before_it_has_committed_its_first_entry() {
+        member.elect(1);
+        showToLineage(new Output.Transition(RoleName.CANDIDATE, RoleName.LEADER, 1, 1, "test"));
+
+        write();
+        List<byte[]> beforeCommit = proposed();
+        showToLineage(new Output.Persist(1, new HardState(1, 1, 1), List.of()));
+        member.emit();
+
+        assertThat(beforeCommit).isEmpty();
+        assertThat(proposed()).hasSize(1);
+    }
+
+    private void showToLineage(Output output) {
+        FakeCore shown = new FakeCore();
+        shown.outputs.add(output);
+        node.context.lineage().observing(shown).step(new Input.SnapshotUnavailable(0), each -> {});
     }
 
     @Test

@@ -1,15 +1,12 @@
-package dev.binnacle.replication.storage;
+package dev.binnacle.replication.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.replication.storage.StartRules.Action;
-import dev.binnacle.replication.storage.StartRules.PartState;
-import dev.binnacle.replication.storage.StartRules.RecordState;
+import dev.binnacle.replication.rules.StartRules.Action;
+import dev.binnacle.replication.rules.StartRules.PartState;
+import dev.binnacle.replication.rules.StartRules.RecordState;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -72,29 +69,16 @@ class StartRulesTest {
     /** The first row of the manual that matches a case gives its action. */
     @Test
     void the_table_of_the_manual_is_this_function() throws IOException {
-        List<String[]> rows = Files.readAllLines(Path.of("../../docs/concepts/healing.md")).stream()
-                .dropWhile(line -> !line.startsWith("| record | log | database |"))
-                .skip(2)
-                .takeWhile(line -> line.startsWith("|"))
-                .map(line -> line.substring(2).split(" \\| ", -1))
-                .toList();
-
+        List<String[]> rows = ManualTable.rowsOf("healing.md", "| record | log | database |");
         for (Case each : all()) {
             String[] row = rows.stream()
-                    .filter(cells ->
-                            names(cells[0], each.record) && names(cells[1], each.log) && names(cells[2], each.database))
+                    .filter(cells -> ManualTable.names(cells[0], each.record)
+                            && ManualTable.names(cells[1], each.log)
+                            && ManualTable.names(cells[2], each.database))
                     .filter(cells -> each.forces || !cells[3].contains("--force-new-cluster"))
                     .findFirst()
                     .orElseThrow();
-            assertThat(row[3]).as("%s", each).startsWithIgnoringCase(wordsOf(each.action()));
+            assertThat(row[3]).as("%s", each).startsWithIgnoringCase(ManualTable.wordsOf(each.action()));
         }
-    }
-
-    private static boolean names(String cell, Enum<?> state) {
-        return cell.equals("any") || Arrays.stream(cell.split(", ", -1)).anyMatch(wordsOf(state)::equalsIgnoreCase);
-    }
-
-    private static String wordsOf(Enum<?> constant) {
-        return constant.name().replace('_', ' ');
     }
 }

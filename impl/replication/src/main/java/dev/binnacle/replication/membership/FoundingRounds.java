@@ -7,6 +7,9 @@ import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.peer.PeerClient.Answers;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
+import dev.binnacle.replication.rules.FoundingRules;
+import dev.binnacle.replication.rules.FoundingRules.Action;
+import dev.binnacle.replication.rules.FoundingRules.Finding;
 import dev.binnacle.replication.storage.ClusterIds;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
@@ -15,18 +18,19 @@ import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.wal.format.WalIdentity;
 import java.net.URI;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/**
- * Decides from the answers of its peers whether a member without entries founds a cluster, joins one, heals or waits.
- * The manual has this rule as a table, and {@code founding.proof} proves it for the state {@code auto}.
- */
-final class FoundingRule {
+/** Turns the answers of the peers, round after round, into the findings on which {@link FoundingRules} decides. */
+final class FoundingRounds {
     /** With little processor time, a new JVM can spend a whole timeout on loading the code for its first request. */
     private static final int ATTEMPT_COUNT = 3;
 
@@ -42,24 +46,18 @@ final class FoundingRule {
     private Map<Long, KnownDataDir> previousRound = Map.of();
     private int roundCount;
 
-    sealed interface Decision {}
+    /** What each finding of the current round would lead to. */
+    private final Map<Finding, Decision> found = new EnumMap<>(Finding.class);
 
-    /** The member creates its files. It founds a cluster if the state has entries, and joins one otherwise. */
-    record Begin(InitialState state) implements Decision {}
-
-    /** There was a moment at which all initial members were empty, with the data dirs that the state names. */
-    record AllEmpty(InitialState state) implements Decision {}
-
-    /** The member at this URL knows that this one has had other files. */
-    record Heal(URI witness) implements Decision {}
-
-    /** The answers count only if the next round repeats them. */
-    record Confirm() implements Decision {}
-
-    record Wait(String reason) implements Decision {}
+    /**
+     * @param reason why the member waits or heals
+     * @param state with which it creates its files; it has no entries if they come from a leader
+     * @param witnesses know that this member has had other files
+     */
+    record Decision(Action action, String reason, InitialState state, List<URI> witnesses) {}
 
     /** @param source as {@link InitialData#source} */
-    FoundingRule(ReplicaConfig config, Findings files, PeerAddresses addresses, String source) throws StartException {
+    FoundingRounds(ReplicaConfig config, Findings files, PeerAddresses addresses, String source) throws StartException {
         this.config = config;
         this.files = files;
         this.addresses = addresses;
@@ -76,6 +74,10 @@ final class FoundingRule {
 
     private boolean has(ClusterState state) {
         return config.cluster().state() == state;
+    }
+
+    boolean isAuto() {
+        return has(ClusterState.AUTO) && (files.isEmpty() || mustJoin());
     }
 
     /** Whether the flags say so, or the member had joined a cluster and was stopped before its first entry. */
@@ -100,41 +102,72 @@ final class FoundingRule {
      * @param answers to questions that were sent after the previous call
      * @param hasTimedOut whether a request was neither answered nor refused in time
      */
-    Decision decide(Answers answers, boolean hasTimedOut) throws StartException {
+    Decision decide(Answers answers, boolean hasTimedOut, Optional<String> otherData) throws StartException {
         roundCount++;
         lastReplies.putAll(answers.replies());
-        if (has(ClusterState.AUTO) && countClusters(answers) > 1) {
-            return new Wait("the members at " + answers.clusters().keySet() + " belong to different clusters; stop"
-                    + " those whose data you do not want");
-        }
-        for (Map.Entry<URI, ClusterMembers> each : answers.clusters().entrySet()) {
-            if (files.isEmpty() && knowsOtherFiles(each.getValue())) {
-                if (hasOtherToken(each.getValue())) {
-                    return new Wait("the cluster of the member at " + each.getKey() + " has another"
-                            + " --initial-cluster-token. To begin a new cluster, empty its other members too. To get its"
-                            + " data, start this member with its token, or with --initial-cluster-state existing");
-                }
-                return new Heal(each.getKey());
-            }
-        }
-        if (has(ClusterState.EXISTING)) {
+        found.clear();
+        findWitness(answers);
+        if (has(ClusterState.EXISTING) && found.isEmpty()) {
             return joinExisting(answers);
         }
+        if (countClusters(answers) > 1) {
+            note(
+                    Finding.TWO_CLUSTERS,
+                    "the members at " + answers.clusters().keySet() + " belong to different clusters; stop"
+                            + " those whose data you do not want");
+        }
         for (ClusterMembers cluster : answers.clusters().values()) {
-            Optional<ClusterMember> self = selfIn(cluster).filter(member -> mustJoin() || member.isNewlyAdded());
-            if (self.isPresent()) {
-                return new Begin(joining(cluster, self.get().memberId()));
-            }
+            selfIn(cluster)
+                    .filter(self -> mustJoin() || self.isNewlyAdded())
+                    .ifPresent(self -> note(Finding.ADDED, joining(cluster, self.memberId())));
         }
         if (mustJoin()) {
-            return new Wait(
+            note(
+                    Finding.HAS_JOINED,
                     "it has joined a cluster, and no member of that cluster answers" + describeFailures(answers));
         }
-        if (has(ClusterState.AUTO) && files.isEmpty()) {
-            return foundWithAll(answers);
+        (isAuto() ? answers.replies() : lastReplies).forEach(this::findObjection);
+        otherData.ifPresent(place -> note(
+                Finding.OTHER_DATA,
+                "its data dir " + config.paths().root() + " is empty, but " + place
+                        + " on the same volume has the data of a member. To use that data, correct --data-dir"
+                        + " (persistence.directory in the chart). To found a new cluster, move it off the volume, or"
+                        + " start with --initial-cluster-state=new"));
+        if (isAuto()) {
+            findForAuto(answers);
+        } else {
+            findForNew(answers, hasTimedOut);
         }
-        boolean mayBeSlow = hasTimedOut && answers.clusters().isEmpty() && roundCount < ATTEMPT_COUNT;
-        return mayBeSlow ? new Confirm() : foundUnlessOpposed(answers);
+        return Objects.requireNonNull(found.get(FoundingRules.decide(found.keySet(), isAuto())));
+    }
+
+    private void note(Finding finding, String reason) {
+        found.putIfAbsent(finding, new Decision(finding.action(isAuto()), reason, ofFlags, List.of()));
+    }
+
+    private void note(Finding finding, InitialState state) {
+        found.putIfAbsent(finding, new Decision(finding.action(isAuto()), "", state, List.of()));
+    }
+
+    private void findWitness(Answers answers) {
+        answers.clusters().forEach((url, cluster) -> {
+            boolean isReplaced = answers.clusters().values().stream()
+                    .anyMatch(other ->
+                            other.history() != 0 && other.history() != cluster.history() && !knowsOtherFiles(other));
+            if (!files.isEmpty() || !knowsOtherFiles(cluster) || isReplaced || !found.isEmpty()) {
+                return;
+            }
+            if (hasOtherToken(cluster)) {
+                note(
+                        Finding.OTHER_TOKEN,
+                        "the cluster of the member at " + url + " has another"
+                                + " --initial-cluster-token. To begin a new cluster, empty its other members too. To get its"
+                                + " data, start this member with its token, or with --initial-cluster-state existing");
+            }
+            String loss = "the data dir " + config.paths().root() + " is empty, but the member at " + url
+                    + " knows that this member has already been bootstrapped";
+            found.put(Finding.HAS_RUN, new Decision(Finding.HAS_RUN.action(isAuto()), loss, ofFlags, List.of(url)));
+        });
     }
 
     private static long countClusters(Answers answers) {
@@ -185,64 +218,57 @@ final class FoundingRule {
     }
 
     /** Finds an answer of a cluster that is not the one of the flags, or that has removed this member. */
-    private Optional<Decision> objection(Map<URI, ClusterMembers> replies) {
-        for (Map.Entry<URI, ClusterMembers> each : replies.entrySet()) {
-            ClusterMembers reply = each.getValue();
-            String finding =
-                    "the member at " + each.getKey() + " belongs to the cluster " + Long.toHexString(reply.clusterId());
-            if (!reply.members().isEmpty() && selfIn(reply).isEmpty()) {
-                return Optional.of(new Wait(finding + ", which does not list this member. Add it (etcdctl member add "
-                        + config.cluster().memberName() + " --learner --peer-urls " + join(config.peerUrls())
-                        + "), or correct --initial-cluster"));
-            } else if (!reply.isOfEmptyMember()
-                    && reply.clusterId() != ofFlags.identity().clusterId()) {
-                return Optional.of(
-                        new Wait("cluster ID mismatch: " + finding + ", and the flags of this member describe"
-                                + " another one. Check --initial-cluster and --initial-cluster-token"));
-            }
+    private void findObjection(URI url, ClusterMembers reply) {
+        String finding = "the member at " + url + " belongs to the cluster " + Long.toHexString(reply.clusterId());
+        if (!reply.members().isEmpty() && selfIn(reply).isEmpty()) {
+            note(
+                    Finding.OTHER_CLUSTER,
+                    finding + ", which does not list this member. Add it (etcdctl member add "
+                            + config.cluster().memberName() + " --learner --peer-urls " + join(config.peerUrls())
+                            + "), or correct --initial-cluster");
+        } else if (!reply.isOfEmptyMember()
+                && reply.clusterId() != ofFlags.identity().clusterId()) {
+            note(
+                    Finding.OTHER_CLUSTER,
+                    "cluster ID mismatch: " + finding + ", and the flags of this member describe"
+                            + " another one. Check --initial-cluster and --initial-cluster-token");
         }
-        return Optional.empty();
     }
-
-    // ---- new
 
     /** If other members of the same cluster were restored, this one begins with an empty log and gets their data. */
-    private Decision foundUnlessOpposed(Answers answers) {
-        return objection(lastReplies)
-                .orElseGet(() -> new Begin(answers.clusters().values().stream()
-                        .filter(cluster -> cluster.history() != 0)
-                        .findFirst()
-                        .map(cluster -> joining(cluster, own.memberId()))
-                        .orElse(ofFlags)));
+    private void findForNew(Answers answers, boolean hasTimedOut) {
+        answers.clusters().values().stream()
+                .filter(cluster -> !knowsOtherFiles(cluster))
+                .max(Comparator.comparing(cluster -> cluster.history() != 0))
+                .ifPresent(cluster -> note(Finding.NEVER_MET, stateIn(cluster)));
+        if (hasTimedOut && roundCount < ATTEMPT_COUNT) {
+            note(Finding.UNCONFIRMED, "");
+        }
+        note(Finding.NOTHING, ofFlags);
     }
 
-    // ---- auto
+    private InitialState stateIn(ClusterMembers cluster) {
+        return cluster.history() == 0 ? ofFlags : joining(cluster, own.memberId());
+    }
 
-    private Decision foundWithAll(Answers answers) {
-        Optional<Decision> objection = objection(answers.replies());
-        if (objection.isPresent()) {
-            return objection.get();
-        }
-        for (ClusterMembers cluster : answers.clusters().values()) {
-            Map<Long, KnownDataDir> founders = cluster.sender().dataDirs();
-            if (new KnownDataDir(0, files.id()).equals(founders.get(own.memberId()))) {
-                InitialState state = cluster.history() == 0 ? ofFlags : joining(cluster, own.memberId());
-                return new Begin(state.withPeers(founders));
-            }
-        }
+    private void findForAuto(Answers answers) {
         Map<Long, KnownDataDir> round = new TreeMap<>(own.dataDirs());
-        for (Map.Entry<URI, ClusterMembers> each : answers.replies().entrySet()) {
-            Sender sender = each.getValue().sender();
+        answers.replies().forEach((url, reply) -> {
+            Sender sender = reply.sender();
             KnownDataDir dataDir = sender.dataDirs().get(sender.memberId());
-            if (each.getValue().isOfEmptyMember() && sender.plan() != own.plan()) {
-                return new Wait("the empty member at " + each.getKey()
-                        + " would found another cluster. Give all members the same"
-                        + " --initial-cluster, --initial-cluster-state, --initial-cluster-token and --initial-restore");
-            } else if (dataDir != null && !sender.dataDirs().containsKey(own.memberId())) {
+            KnownDataDir ofSelf = sender.dataDirs().get(own.memberId());
+            if (!reply.members().isEmpty() && new KnownDataDir(0, files.id()).equals(ofSelf)) {
+                note(Finding.RECORDED, stateIn(reply).withPeers(sender.dataDirs()));
+            } else if (reply.isOfEmptyMember() && sender.plan() != own.plan()) {
+                note(
+                        Finding.OTHER_PLAN,
+                        "the empty member at " + url + " would found another cluster. Give all members the same"
+                                + " --initial-cluster, --initial-cluster-state, --initial-cluster-token and --initial-restore");
+            } else if (dataDir != null && ofSelf == null) {
                 round.put(sender.memberId(), dataDir);
             }
-        }
-        return afterRound(round, answers);
+        });
+        afterRound(round, answers);
     }
 
     /**
@@ -251,28 +277,27 @@ final class FoundingRule {
      *
      * @param round the data dirs of this member, and of those that have answered and know none of it
      */
-    private Decision afterRound(Map<Long, KnownDataDir> round, Answers answers) {
+    private void afterRound(Map<Long, KnownDataDir> round, Answers answers) {
         List<String> silent = ofFlags.members().stream()
                 .filter(member -> !round.containsKey(member.memberId()))
                 .map(ClusterMember::name)
                 .sorted()
                 .toList();
         if (!silent.isEmpty()) {
-            return new Wait("it needs an answer from " + String.join(", ", silent)
-                    + ", because any initial member may have the data of a cluster" + describeFailures(answers));
-        }
-        if (!round.equals(previousRound)) {
+            note(
+                    Finding.SILENT,
+                    "it needs an answer from " + String.join(", ", silent)
+                            + ", because any initial member may have the data of a cluster"
+                            + describeFailures(answers));
+        } else if (!round.equals(previousRound)) {
             previousRound = round;
-            return new Confirm();
+            note(Finding.UNCONFIRMED, "");
+        } else if (answers.replies().values().stream().allMatch(ClusterMembers::isOfEmptyMember)) {
+            note(Finding.NOTHING, ofFlags.withPeers(round));
+        } else { // the cluster was founded with the state new, or restored by an operator
+            answers.clusters().values().forEach(cluster -> note(Finding.NEVER_MET, joining(cluster, own.memberId())));
+            note(Finding.DATA_UNDER_WAY, "other members have joined a cluster, but have not received its data");
         }
-        if (answers.replies().values().stream().allMatch(ClusterMembers::isOfEmptyMember)) {
-            return new AllEmpty(ofFlags.withPeers(round));
-        }
-        // The cluster was founded with the state new or restored by an operator, and has never met this member.
-        return answers.clusters().values().stream()
-                .findFirst()
-                .<Decision>map(cluster -> new Begin(joining(cluster, own.memberId())))
-                .orElse(new Wait("other members have joined a cluster, but have not received its data"));
     }
 
     private static String describeFailures(Answers answers) {
@@ -281,24 +306,23 @@ final class FoundingRule {
                 : answers.failures().stream().sorted().collect(Collectors.joining("; ", " (", ")"));
     }
 
-    // ---- existing
-
     private Decision joinExisting(Answers answers) throws StartException {
         if (answers.clusters().isEmpty() && roundCount < ATTEMPT_COUNT) {
-            return new Confirm();
+            return new Decision(Action.ASK_AGAIN, "", ofFlags, List.of());
         } else if (answers.clusters().isEmpty()) {
             throw new StartException(
                     "cannot fetch cluster info from peer urls: could not retrieve cluster information from "
                             + "the given URLs" + describeFailures(answers)
                             + "; check --initial-cluster and that the cluster is running");
         }
-        ClusterMembers cluster = answers.clusters().values().iterator().next();
+        ClusterMembers cluster =
+                Collections.min(answers.clusters().values(), Comparator.comparing(this::knowsOtherFiles));
         checkSameMembers(config.cluster().initialMembers(), cluster.members());
         ClusterMember self = selfIn(cluster)
                 .orElseThrow(() -> new StartException(
                         "no member of the existing cluster has the peer URLs " + join(config.peerUrls())
                                 + "; add this member first (etcdctl member add), then start it with the same URLs"));
-        return new Begin(joining(cluster, self.memberId()));
+        return new Decision(Action.JOIN, "", joining(cluster, self.memberId()), List.of());
     }
 
     private void checkSameMembers(Map<String, List<URI>> initial, List<ClusterMember> members) throws StartException {

@@ -1,4 +1,4 @@
-package dev.binnacle.replication.storage;
+package dev.binnacle.replication.rules;
 
 /** Decides what a start does with the files that it has found. The manual shows the table of this function. */
 public final class StartRules {

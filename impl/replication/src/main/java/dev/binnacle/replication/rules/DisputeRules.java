@@ -1,0 +1,33 @@
+package dev.binnacle.replication.rules;
+
+import dev.binnacle.raft.quorum.Quorum;
+import java.util.List;
+
+/** Decides what a member does once the leader of another history has confirmed that it serves, and lists it. */
+public final class DisputeRules {
+    private DisputeRules() {}
+
+    public enum Action {
+        /** It serves if its own history has a leader, and otherwise waits. */
+        GO_ON,
+        HEAL,
+        /** It stops serving, and keeps its files, which may have acknowledged writes. */
+        STOP
+    }
+
+    /**
+     * @param voters of this member's history
+     * @param supporters the members that have the other history
+     * @param hasRemovedSupporter whether this history has removed one of them, and so is the later one
+     */
+    public static Action decide(
+            List<Long> voters, List<Long> supporters, boolean hasRemovedSupporter, boolean hasLeader) {
+        long remainingCount =
+                voters.stream().filter(voter -> !supporters.contains(voter)).count();
+        if (voters.isEmpty() || remainingCount >= Quorum.majorityOf(voters.size())) {
+            boolean isOutgrown = supporters.size() > remainingCount && !hasRemovedSupporter;
+            return hasLeader && isOutgrown ? Action.STOP : Action.GO_ON;
+        }
+        return hasLeader ? Action.GO_ON : Action.HEAL;
+    }
+}

@@ -1,0 +1,54 @@
+package dev.binnacle.simulation.story;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ExemptionTest {
+    private static final Path MANUAL = Path.of("../../docs/concepts/healing.md");
+
+    @Test
+    void the_exemptions_are_the_exceptions_of_the_manual() throws IOException {
+        List<String> cases = Files.readAllLines(MANUAL).stream()
+                .dropWhile(line -> !line.startsWith("| case | what can happen |"))
+                .skip(2)
+                .takeWhile(line -> line.startsWith("|"))
+                .map(line -> line.substring(2, line.indexOf(" | ")))
+                .toList();
+
+        assertThat(Stream.of(Exemption.values()).map(Exemption::sentence)).containsExactlyElementsOf(cases);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "found 1 new; snapshot; grow; grow; back 00 -- --, TWO_MAJORITIES",
+        "found 1 new; grow; snapshot; grow; back 00 -- --,",
+        "found 3 new; snapshot; stop; restore rrr; run 12; empty 2, NO_WITNESS",
+        "found 3 auto; snapshot; stop; restore rrr; run 12; empty 2,",
+        "found 3 new; snapshot; stop; restore rrr; serve 123; empty 2,",
+        "found 3 new; snapshot; stop; back 00 00 --; forget 3; run 12; forget 1, NO_MARKS",
+        "found 3 new; snapshot; stop; back 00 00 --; forget 123; run 12,",
+        "found 3 new; snapshot; stop; back 00 00 --; run 12; forget 1,"
+    })
+    void a_story_is_exempt_only_in_these_cases(String story, @Nullable Exemption exemption) {
+        assertThat(Exemption.of(Story.parse(story))).isEqualTo(Optional.ofNullable(exemption));
+    }
+
+    @Test
+    void each_story_is_listed_once_and_can_be_replayed_from_its_text() {
+        List<Story> stories = StoryFamily.allStories();
+
+        assertThat(Set.copyOf(stories)).hasSameSizeAs(stories);
+        assertThat(stories).allMatch(story -> Story.parse(story.toString()).equals(story));
+    }
+}
