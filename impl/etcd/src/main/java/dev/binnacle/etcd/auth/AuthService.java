@@ -41,6 +41,7 @@ import dev.binnacle.store.command.Command;
 import io.grpc.ServerServiceDefinition;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -111,7 +112,7 @@ public final class AuthService {
         if (hasNoPassword) {
             next.accept(NO_PASSWORD);
         } else {
-            hashPassword(request.getPassword(), call, next);
+            hashPassword(request.getName(), request.getPassword(), call, next);
         }
     }
 
@@ -133,7 +134,7 @@ public final class AuthService {
                         .setHeader(header)
                         .build());
         if (!request.getPassword().isEmpty()) {
-            hashPassword(request.getPassword(), call, next);
+            hashPassword(request.getName(), request.getPassword(), call, next);
             return;
         }
         try {
@@ -214,12 +215,13 @@ public final class AuthService {
                         .build());
     }
 
-    private void hashPassword(String password, UnaryCall<?> call, Consumer<byte[]> next) {
+    private void hashPassword(String user, String password, UnaryCall<?> call, Consumer<byte[]> next) {
         if (password.getBytes(StandardCharsets.UTF_8).length > PasswordHasher.BYTES_MAX) {
             call.fail(EtcdErrors.PASSWORD_TOO_LONG);
             return;
         }
-        passwordHasher.run(call, () -> next.accept(passwordHasher.hash(password)));
+        List<byte[]> earlierHashes = member.view().authState().recentPasswords(user);
+        passwordHasher.run(call, () -> next.accept(passwordHasher.hash(password, earlierHashes)));
     }
 
     /** May be called on any thread. */

@@ -3,8 +3,11 @@ package dev.binnacle.etcd.auth;
 import dev.binnacle.etcd.rpc.UnaryCall;
 import dev.binnacle.etcd.service.FairPool;
 import dev.binnacle.etcd.service.ServiceEnvironment;
+import dev.binnacle.store.auth.PasswordTag;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.random.RandomGenerator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
@@ -21,6 +24,9 @@ public final class PasswordHasher implements AutoCloseable {
             Pattern.compile("\\$2[abxy]\\$(0[4-9]|[12][0-9]|3[01])\\$[./A-Za-z0-9]{53}");
     private static final int SALT_BYTES = 16;
     private static final int THREADS_MAX = 4;
+
+    /** A hash that was set with a cost of hours must not keep its password from being replaced. */
+    private static final int COMPARED_COST_MAX = 14;
 
     private final int cost;
     private final RandomGenerator random;
@@ -44,14 +50,23 @@ public final class PasswordHasher implements AutoCloseable {
         pool.run(call, task);
     }
 
-    /** The hash with its salt and cost in bcrypt's text format. */
-    public byte[] hash(String password) {
+    /** A new hash. If one of the earlier hashes is of the same password, the new one gets its {@link PasswordTag}. */
+    byte[] hash(String password, List<byte[]> earlierHashes) {
         byte[] salt = new byte[SALT_BYTES];
         random.nextBytes(salt);
+        earlierHashes.stream()
+                .filter(earlier -> costOf(earlier) <= Math.max(cost, COMPARED_COST_MAX) && matches(earlier, password))
+                .findFirst()
+                .ifPresent(earlier -> PasswordTag.copy(earlier, salt));
         return hash(password, salt, cost);
     }
 
-    /** As {@link #hash(String)}, with a given salt of 16 bytes. */
+    private static int costOf(byte[] hash) {
+        Matcher parts = HASH_PATTERN.matcher(new String(hash, StandardCharsets.US_ASCII));
+        return parts.matches() ? Integer.parseInt(parts.group(1)) : Integer.MAX_VALUE;
+    }
+
+    /** The hash with its salt of 16 bytes and its cost, in bcrypt's text format. */
     public static byte[] hash(String password, byte[] salt, int cost) {
         return OpenBSDBCrypt.generate(BCRYPT_VERSION, utf8(password), salt, cost)
                 .getBytes(StandardCharsets.US_ASCII);

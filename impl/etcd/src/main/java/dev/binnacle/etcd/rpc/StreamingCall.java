@@ -77,6 +77,11 @@ public final class StreamingCall<R> {
         return CallPreconditions.requiresLeader(headers);
     }
 
+    /** What the caller has shown. Nothing has judged it yet. */
+    public Credentials credentials() {
+        return authenticator.credentials(serverCall, headers);
+    }
+
     /**
      * Authenticates the caller and passes its credentials to {@code next} on the event loop. Ends the stream if the
      * caller may not call this method.
@@ -106,7 +111,7 @@ public final class StreamingCall<R> {
      * authentication is disabled, unless a token suggests that this member is behind.
      */
     public void authenticate(AuthenticationCallback callback) {
-        Credentials caller = authenticator.credentials(serverCall, headers);
+        Credentials caller = credentials();
         if (caller.hasToken() || authenticator.isRequired(serverCall.getMethodDescriptor())) {
             authenticator.admit(
                     serverCall.getMethodDescriptor(),

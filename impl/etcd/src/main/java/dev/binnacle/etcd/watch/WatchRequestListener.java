@@ -15,6 +15,7 @@ import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.etcd.token.Credentials;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.auth.Login;
+import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.watch.WatchRequest.Cancel;
 import dev.binnacle.store.watch.WatchRequest.Create;
 import dev.binnacle.store.watch.WatchRequest.Options;
@@ -26,8 +27,9 @@ import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes the requests of one stream to the store, in their order. With authentication, a new watch first waits for the
- * current users and roles, and all requests that arrive meanwhile share the next such wait. Owned by the event loop.
+ * Passes the requests of one stream to the store, in their order. A watch that the member's own state allows begins at
+ * once, because the store judges each of its events. Any other first waits for the current users and roles, and all
+ * requests that arrive meanwhile share the next such wait. Owned by the event loop.
  */
 final class WatchRequestListener implements StreamingCall.RequestListener<WatchRequest> {
     private static final int WAITING_COUNT_MAX = 512;
@@ -99,6 +101,33 @@ final class WatchRequestListener implements StreamingCall.RequestListener<WatchR
     }
 
     private void judgeWaiting() {
+        Credentials shown = stream.credentials();
+        while (!waiting.isEmpty() && isAllowedIn(member.view(), shown, waiting.element())) {
+            create(waiting.remove(), shown, null);
+        }
+        if (!waiting.isEmpty()) {
+            judgeByCurrentRules();
+        }
+    }
+
+    /** A token from a later state shows that authentication is enabled, even if it is not in this one. */
+    private static boolean isAllowedIn(View view, Credentials caller, Create request) {
+        return !(caller.hasToken() && caller.identityIn(view).mayBeValidLater())
+                && refusalIn(view, caller, request) == null;
+    }
+
+    private static @Nullable Status refusalIn(View view, Credentials caller, Create request) {
+        return caller.checkLogin(view, login -> login.mayRead(readKeysOf(request)))
+                .map(EtcdErrors::of)
+                .orElse(null);
+    }
+
+    private static KeyRange readKeysOf(Create request) {
+        KeyRange keys = request.keys();
+        return keys.key().length > 0 ? keys : new KeyRange(KeyRange.all().key(), keys.end());
+    }
+
+    private void judgeByCurrentRules() {
         int count = waiting.size();
         stream.authenticate((caller, error) -> {
             if (error != null && Refusal.passesByItself(error)) {
@@ -108,25 +137,17 @@ final class WatchRequestListener implements StreamingCall.RequestListener<WatchR
                 return;
             }
             for (int i = 0; i < count; i++) {
-                create(waiting.remove(), caller, error);
+                Create request = waiting.remove();
+                create(request, caller, error == null ? refusalIn(member.view(), caller, request) : error);
             }
-            if (!waiting.isEmpty()) {
-                judgeWaiting();
-            }
+            judgeWaiting();
             advance();
         });
     }
 
     /** A rejected watch also goes to the store, which responds in the order of the requests. The stream stays open. */
-    private void create(Create request, Credentials caller, @Nullable Status error) {
+    private void create(Create request, Credentials caller, @Nullable Status reason) {
         KeyRange keys = request.keys();
-        KeyRange readKeys =
-                keys.key().length > 0 ? keys : new KeyRange(KeyRange.all().key(), keys.end());
-        Status reason = error == null
-                ? caller.checkLogin(member.view(), login -> login.mayRead(readKeys))
-                        .map(EtcdErrors::of)
-                        .orElse(null)
-                : error;
         Login login = loginOf(caller);
         UsualRequest usual = stream.connection().usualWatch();
         if (usual.countRequest()) {
@@ -139,7 +160,7 @@ final class WatchRequestListener implements StreamingCall.RequestListener<WatchR
                                 keys,
                                 request.startRevision(),
                                 request.options(),
-                                login.mayRead(readKeys))
+                                login.mayRead(readKeysOf(request)))
                         : new RejectedCreate(EtcdErrors.cancelReason(reason)));
     }
 

@@ -72,13 +72,15 @@ class RevocationTest {
 
     @ParameterizedTest
     @MethodSource("revocations")
-    void a_watch_outlasts_changes_of_others_and_ends_with_its_right(AuthCommand revocation) {
+    void a_watch_outlasts_changes_of_others_and_ends_at_its_first_event_without_the_right(AuthCommand revocation) {
         logIn("ann");
         var watch = watch();
 
         server.apply(new AuthCommand.AddRole("other"));
         server.put("a", "before");
         server.apply(revocation);
+        server.put("b", "unwatched");
+        assertThat(watch.outcome()).isEqualTo("open");
         server.put("a", "after");
 
         assertThat(itemsOf(watch)).containsExactly("before");
@@ -100,7 +102,7 @@ class RevocationTest {
     }
 
     @Test
-    void a_waiting_lock_and_an_observer_end_with_their_right() {
+    void a_waiting_lock_and_an_observer_end_at_their_first_event_without_the_right() {
         logIn("ann");
         server.put("a/holder", "");
         var lock = server.call(
@@ -111,9 +113,11 @@ class RevocationTest {
         assertThat(server.keys()).hasSize(2);
 
         server.apply(REVOKE);
+        assertThat(List.of(lock.outcome(), observer.outcome())).containsOnly("open");
+        server.delete("a/holder");
 
         assertThat(List.of(lock.outcome(), observer.outcome())).containsOnly(SteppedServer.PERMISSION_DENIED);
-        assertThat(server.keys()).containsExactly("a/holder");
+        assertThat(server.keys()).isEmpty();
     }
 
     @Test

@@ -1,10 +1,10 @@
 package dev.binnacle.etcd.watch;
 
-import dev.binnacle.etcd.api.KVGrpc;
 import static dev.binnacle.etcd.fixture.TestServer.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.WatchCancelRequest;
 import dev.binnacle.etcd.api.WatchCreateRequest;
 import dev.binnacle.etcd.api.WatchGrpc;
@@ -187,14 +187,37 @@ class WatchRequestTest {
     }
 
     @Test
+    void an_allowed_watch_does_not_wait_for_the_leader() {
+        server.logInWith(Permission.Kind.READ, "a", "");
+        server.requests.isPaused = true;
+        SteppedCall<WatchRequest, WatchResponse> client = open();
+
+        client.send(create("a", "", 0));
+
+        assertThat(client.responses()).singleElement().matches(each -> each.getCreated() && !each.getCanceled());
+    }
+
+    @Test
+    void a_token_from_a_later_state_waits_for_it_even_if_authentication_is_still_off() {
+        server.token = "later.999";
+        server.requests.isPaused = true;
+        SteppedCall<WatchRequest, WatchResponse> client = open();
+
+        client.send(create("a", "", 0));
+
+        assertThat(client.responses()).isEmpty();
+    }
+
+    @Test
     void requests_that_arrive_during_a_wait_for_the_leader_share_the_next_one_and_keep_their_order() {
         server.logInWith(Permission.Kind.READ, "a", "");
         server.requests.isPaused = true;
         SteppedCall<WatchRequest, WatchResponse> client = open();
         for (int i = 0; i < 200; i++) {
-            client.send(create("a", "", 0));
+            client.send(create(i < 100 ? "b" : "a", "", 0));
         }
-        client.send(cancel(199));
+        client.send(cancel(99));
+        assertThat(client.responses()).isEmpty();
 
         server.step(server.requests);
         assertThat(client.responses()).hasSize(1);

@@ -134,7 +134,7 @@ public final class StoreStateMachine implements StateMachine<StoreResponse> {
         for (RevisionEvents changes : unpublished) {
             hub.publish(changes.revision, changes.events, view);
             if (changes.newRules != null) {
-                hub.cancelForbidden(changes.newRules);
+                hub.rulesChanged(changes.newRules);
             }
         }
         unpublished.clear();

@@ -31,7 +31,7 @@ final class Administrator {
     private static final List<String> ROLES = List.of("staff", "guest");
 
     private final Deque<Step> steps = new ArrayDeque<>();
-    private final Map<String, String> passwords = new HashMap<>();
+    private final Map<String, ChosenPassword> passwords = new HashMap<>();
     private final Consumer<String> onChanged;
     private String affectedUser = "root";
     private int passwordCount;
@@ -44,20 +44,20 @@ final class Administrator {
     /** @param onChanged gets a user whom a change may concern, as soon as the change is acknowledged */
     Administrator(Consumer<String> onChanged) {
         this.onChanged = onChanged;
-        addUser("root");
+        addUser("root", newPassword("root"));
         grantRole("root", "root");
         addRole("staff");
-        addUser("ann");
+        addUser("ann", newPassword("ann"));
         grantRole("ann", "staff");
         enable();
         addRole("guest");
-        addUser("bob");
+        addUser("bob", newPassword("bob"));
         grantRole("bob", "guest");
     }
 
     /** The password that was chosen last. It may not be set yet. */
-    String passwordOf(String user) {
-        return passwords.getOrDefault(user, "");
+    ChosenPassword passwordOf(String user) {
+        return passwords.getOrDefault(user, new ChosenPassword(""));
     }
 
     /** Goes on with the change that a fault has interrupted, or begins a new one. */
@@ -89,16 +89,9 @@ final class Administrator {
         String role = random.pick(ROLES);
         String prefix = random.pick(UserRequests.PREFIXES);
         affectedUser = user;
-        switch (random.nextInt(14)) {
+        switch (random.nextInt(16)) {
             case 0, 1, 2 -> grant(role, prefix, Permission.Type.forNumber(Math.min(2, random.nextInt(4))));
-            case 3, 4 ->
-                step(
-                        AuthGrpc.getRoleRevokePermissionMethod(),
-                        AuthRoleRevokePermissionRequest.newBuilder()
-                                .setRole(role)
-                                .setKey(Calls.bytes(prefix))
-                                .setRangeEnd(endOf(prefix))
-                                .build());
+            case 3, 4 -> revoke(role, prefix);
             case 5 -> grantRole(user, random.nextBoolean(0.3) ? "root" : role);
             case 6 ->
                 step(
@@ -111,7 +104,7 @@ final class Administrator {
                 step(
                         AuthGrpc.getUserDeleteMethod(),
                         AuthUserDeleteRequest.newBuilder().setName(user).build());
-                addUser(user);
+                addUser(user, anyPassword(user, random));
                 grantRole(user, role);
             }
             case 8 -> {
@@ -127,35 +120,59 @@ final class Administrator {
                         AuthDisableRequest.newBuilder().build());
                 enable();
             }
+            case 10 -> { // as tools for provisioning widen a right
+                revoke(role, prefix);
+                grant(role, prefix, Permission.Type.READWRITE);
+            }
             default -> {
                 affectedUser = random.pick(USERS);
-                step(
-                        AuthGrpc.getUserChangePasswordMethod(),
-                        AuthUserChangePasswordRequest.newBuilder()
-                                .setName(affectedUser)
-                                .setPassword(newPassword(affectedUser))
-                                .build());
+                setPassword(affectedUser, anyPassword(affectedUser, random));
             }
         }
     }
 
-    private String newPassword(String user) {
-        String password = "password" + ++passwordCount;
+    private ChosenPassword anyPassword(String user, SimulationRandom random) {
+        return random.nextBoolean(0.3) ? passwordOf(user) : newPassword(user);
+    }
+
+    private ChosenPassword newPassword(String user) {
+        ChosenPassword password = new ChosenPassword("password" + ++passwordCount);
         passwords.put(user, password);
         return password;
+    }
+
+    private void setPassword(String user, ChosenPassword password) {
+        step(
+                AuthGrpc.getUserChangePasswordMethod(),
+                AuthUserChangePasswordRequest.newBuilder()
+                        .setName(user)
+                        .setPassword(password.text)
+                        .build(),
+                password::onLostAttempt);
+    }
+
+    private void revoke(String role, String prefix) {
+        step(
+                AuthGrpc.getRoleRevokePermissionMethod(),
+                AuthRoleRevokePermissionRequest.newBuilder()
+                        .setRole(role)
+                        .setKey(Calls.bytes(prefix))
+                        .setRangeEnd(endOf(prefix))
+                        .build());
     }
 
     private void enable() {
         step(AuthGrpc.getAuthEnableMethod(), AuthEnableRequest.newBuilder().build());
     }
 
-    private void addUser(String user) {
+    private void addUser(String user, ChosenPassword password) {
         step(
                 AuthGrpc.getUserAddMethod(),
                 AuthUserAddRequest.newBuilder()
                         .setName(user)
-                        .setPassword(newPassword(user))
-                        .build());
+                        .setPassword(password.text)
+                        .build(),
+                password::onLostAttempt);
     }
 
     private void addRole(String role) {
@@ -191,7 +208,15 @@ final class Administrator {
     }
 
     private <Q, R> void step(MethodDescriptor<Q, R> method, Q request) {
-        steps.add(
-                (machine, onEnd) -> Calls.asRoot(machine, method, request, (response, status) -> onEnd.accept(status)));
+        step(method, request, () -> {});
+    }
+
+    private <Q, R> void step(MethodDescriptor<Q, R> method, Q request, Runnable onFailure) {
+        steps.add((machine, onEnd) -> Calls.asRoot(machine, method, request, (response, status) -> {
+            if (!status.isOk()) {
+                onFailure.run();
+            }
+            onEnd.accept(status);
+        }));
     }
 }

@@ -1,11 +1,8 @@
 package dev.binnacle.simulation.client;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.binnacle.etcd.api.AuthGrpc;
 import dev.binnacle.etcd.api.AuthUserAddRequest;
 import dev.binnacle.etcd.api.AuthenticateRequest;
-import dev.binnacle.etcd.auth.PasswordHasher;
 import dev.binnacle.simulation.machine.Caller;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.RuleHistory;
@@ -65,7 +62,10 @@ final class AuthClient {
         UserSession newest = newestToken(user);
         if (history.newest().isEnabled()
                 && (newest.index() == 0 || !newest.isValidIn(history.newest()) || random.nextBoolean(0.15))) {
-            logIn(machine, user, random.nextBoolean(0.1) ? "wrong" : administrator.passwordOf(user));
+            logIn(
+                    machine,
+                    user,
+                    random.nextBoolean(0.1) ? new ChosenPassword("wrong") : administrator.passwordOf(user));
         }
         UserSession session = switch (random.nextInt(10)) {
             case 0 -> UserSession.withCertificate("");
@@ -138,11 +138,11 @@ final class AuthClient {
                                 "entry " + rules.index() + " adds a user for " + session + ", whose token has ended")));
     }
 
-    private void logIn(Machine machine, String user, String password) {
+    private void logIn(Machine machine, String user, ChosenPassword password) {
         long startIndex = context.state().appliedIndex();
         AuthenticateRequest request = AuthenticateRequest.newBuilder()
                 .setName(user)
-                .setPassword(password)
+                .setPassword(password.text)
                 .build();
         Calls.unary(
                 machine,
@@ -154,29 +154,30 @@ final class AuthClient {
                             .map(rules -> rules.passwords().getOrDefault(user, ""))
                             .distinct()
                             .toList();
-                    List<String> matching = hashes.stream()
-                            .filter(hash -> PasswordHasher.matches(hash.getBytes(UTF_8), password))
-                            .toList();
+                    List<String> matching =
+                            hashes.stream().filter(password::matches).toList();
                     if (response != null && matching.isEmpty()) {
                         report("PermissionsHold", user + " has logged in with a wrong password");
                     } else if (Calls.says(status, "authentication failed") && matching.equals(hashes)) {
                         report("PermissionsSuffice", user + " cannot log in with the right password");
                     } else if (response != null
                             && matching.size() == 1) { // a repeated change gives one password two hashes
-                        tokensOf(user).add(sessionOf(user, response.getToken(), matching.get(0), startIndex));
+                        tokensOf(user).add(sessionOf(user, response.getToken(), password, matching.get(0), startIndex));
                         sendAny(random.pick(List.copyOf(machines.values())), newestToken(user));
                     }
                 });
     }
 
-    private UserSession sessionOf(String user, String token, String passwordHash, long startIndex) {
+    private UserSession sessionOf(
+            String user, String token, ChosenPassword password, String passwordHash, long startIndex) {
         Caller caller = new Caller("", token, false);
         return history.usesSignedTokens()
-                ? new UserSession(user, UserSession.Kind.SIGNED_TOKEN, caller, passwordHash, startIndex)
+                ? new UserSession(user, UserSession.Kind.SIGNED_TOKEN, caller, password, passwordHash, startIndex)
                 : new UserSession(
                         user,
                         UserSession.Kind.SIMPLE_TOKEN,
                         caller,
+                        password,
                         passwordHash,
                         Long.parseLong(token.substring(token.indexOf('.') + 1)));
     }

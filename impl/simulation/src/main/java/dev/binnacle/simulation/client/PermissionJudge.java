@@ -1,9 +1,12 @@
 package dev.binnacle.simulation.client;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.ReplicatedState;
 import dev.binnacle.simulation.machine.RuleHistory.Rules;
+import dev.binnacle.store.MvccKeyValue;
 import io.grpc.Status;
 import java.util.List;
 import java.util.function.Predicate;
@@ -12,9 +15,10 @@ import java.util.function.Predicate;
  * Judges one call, which begins when this object is created, by the rules that have held while it was open.
  *
  * <ul>
- * <li>PermissionsHold: a call is served only if some of these rules allow it, and a watch gets no event that was
- *     written after rules that forbid it.
- * <li>PermissionsSuffice: a call is refused, and a watch is cancelled, only if some of these rules forbid it.
+ * <li>PermissionsHold: a call is served only if some of these rules allow it, and a watch gets an event only if the
+ *     rules under which it was written, or later ones, allow that.
+ * <li>PermissionsSuffice: a call is refused only if some of these rules forbid it, and a watch ends only if its key was
+ *     written under such rules.
  *   <li>CancellationUnderstood: a member cancels a single watch only at its creation, or with a compact revision.
  * </ul>
  */
@@ -36,7 +40,7 @@ final class PermissionJudge {
     private final String what;
     private final long clusterIndex;
     private final long ownIndex;
-    private long createdIndex = Long.MAX_VALUE;
+    private long createdRevision = Long.MAX_VALUE;
 
     /** The oldest rules by which a member may answer. */
     enum Scope {
@@ -117,25 +121,44 @@ final class PermissionJudge {
                     "cancels, in a form that clients ignore,");
             onEnd(Status.UNKNOWN.withDescription(response.getCancelReason()));
         } else if (response.getCreated()) {
-            createdIndex = state.appliedIndex();
+            createdRevision = response.getHeader().getRevision();
             onEnd(Status.OK);
         }
         response.getEventsList().forEach(event -> onEvent(event.getKv().getModRevision()));
     }
 
-    /** A member does not learn of rules that a snapshot has skipped, so it then judges by later ones. */
     void onEvent(long revision) {
-        Predicate<Rules> allows = rules -> !rules.isEnabled() || (session.lastsIn(rules) && need.necessary.test(rules));
-        long seenAfter = Math.max(createdIndex, state.rules().skippedIndex(machine.number()));
-        boolean isAllowed = false;
-        for (Rules rules : state.rules().since(ownIndex)) {
-            boolean isBeforeEvent = rules.revision() < revision;
-            isAllowed = allows.test(rules) || (isAllowed && !isBeforeEvent);
-            if (!isAllowed && isBeforeEvent && rules.index() > seenAfter) {
-                break;
-            }
-        }
+        List<Rules> own = state.rules().since(ownIndex);
+        boolean isAllowed = own.subList(positionAt(own, revision), own.size()).stream()
+                .anyMatch(rules -> !rules.isEnabled() || (session.hasPasswordIn(rules) && need.necessary.test(rules)));
         require("PermissionsHold", isAllowed, "sends revision " + revision + " to");
+    }
+
+    /** A member does not know under which rules the events of a snapshot were written, so it judges by later ones. */
+    void onWatchEnd(Status status, String key) {
+        if (!Calls.says(status, "permission denied")) {
+            onEnd(status);
+            return;
+        }
+        List<Rules> own = state.rules().since(ownIndex);
+        boolean isPasswordKept =
+                session.password().wasSetInTurn() && own.stream().allMatch(session::hasPasswordIn);
+        Predicate<Rules> forbids = rules ->
+                rules.isEnabled() && !((isPasswordKept || session.lastsIn(rules)) && need.sufficient.test(rules));
+        boolean hasSkipped = state.rules().skippedIndex(machine.number()) > ownIndex;
+        boolean hasForbiddenEvent = state.records().stream()
+                .filter(record -> record.modRevision() > createdRevision && key.equals(new String(record.key(), UTF_8)))
+                .map(MvccKeyValue::modRevision)
+                .anyMatch(revision ->
+                        hasSkipped ? own.stream().anyMatch(forbids) : forbids.test(own.get(positionAt(own, revision))));
+        require("PermissionsSuffice", hasForbiddenEvent, "ends, without a forbidden event,");
+    }
+
+    /** Finds the rules under which a revision was written, or the first ones if these are later. */
+    private static int positionAt(List<Rules> ascending, long revision) {
+        return (int) Math.max(
+                0,
+                ascending.stream().filter(rules -> rules.revision() < revision).count() - 1);
     }
 
     private void require(String property, boolean holds, String action) {

@@ -232,7 +232,11 @@ record UserRequests(KeyValueClient keys, SimulationContext context, Machine mach
     private void watch(String key) {
         PermissionJudge judge = judge("Watch", keys(Scope.MEMBER, key, READ));
         ClientCall<WatchRequest> call = Calls.stream(
-                machine, WatchGrpc.getWatchMethod(), session.caller(), judge::onWatchResponse, judge::onEnd);
+                machine,
+                WatchGrpc.getWatchMethod(),
+                session.caller(),
+                judge::onWatchResponse,
+                status -> judge.onWatchEnd(status, key));
         call.send(WatchRequest.newBuilder()
                 .setCreateRequest(WatchCreateRequest.newBuilder().setKey(Calls.bytes(key)))
                 .build());

@@ -10,7 +10,7 @@ import dev.binnacle.simulation.machine.RuleHistory.Rules;
  * @param passwordHash of the password that the token was issued for; empty without a token
  * @param index of the entry that has assigned a simple token; for a signed one, of an entry before its login
  */
-record UserSession(String user, Kind kind, Caller caller, String passwordHash, long index) {
+record UserSession(String user, Kind kind, Caller caller, ChosenPassword password, String passwordHash, long index) {
     enum Kind {
         CERTIFICATE,
         SIMPLE_TOKEN,
@@ -18,10 +18,17 @@ record UserSession(String user, Kind kind, Caller caller, String passwordHash, l
     }
 
     static UserSession withCertificate(String user) {
-        return new UserSession(user, Kind.CERTIFICATE, new Caller(user, "", false), "", 0);
+        return new UserSession(user, Kind.CERTIFICATE, new Caller(user, "", false), new ChosenPassword(""), "", 0);
     }
 
-    /** Whether the user still has the password of the token. That is enough for a watch to go on. */
+    /** Whether the user has the password of the token, however often it was set. A watch needs no more. */
+    boolean hasPasswordIn(Rules rules) {
+        return lastsIn(rules)
+                || (kind != Kind.CERTIFICATE
+                        && password.matches(rules.passwords().getOrDefault(user, "")));
+    }
+
+    /** Whether the user's password has not been set since the token was issued. */
     boolean lastsIn(Rules rules) {
         return !user.isEmpty()
                 && (kind == Kind.CERTIFICATE

@@ -20,6 +20,7 @@ final class ModelWatch {
     private int seenEventCount;
     private long progressCount;
     private long resumeRevision;
+    private long readableThrough = Long.MAX_VALUE;
 
     ModelWatch(ClientSession session, ModelKeySpace keySpace, WatchCreateRequest request) {
         this.session = session;
@@ -55,6 +56,11 @@ final class ModelWatch {
 
     KeyInterval keys() {
         return keys;
+    }
+
+    /** A forbidden watch may still get the events that were written before it lost its right. */
+    void setForbidden(boolean isForbidden) {
+        readableThrough = isForbidden ? Math.min(readableThrough, keySpace.revision()) : Long.MAX_VALUE;
     }
 
     boolean awaitsEvents() {
@@ -94,9 +100,12 @@ final class ModelWatch {
                             + ClientSession.textOf(actual));
         }
         requireResumable(response);
+        session.require(revision <= readableThrough, () -> describe() + " gets no event without the right");
         boolean isTooLarge = response.getSerializedSize() > WatchSteps.MESSAGE_BYTES_MAX;
         session.require(
-                (response.getFragment() ? request.getFragment() : response.getHeader().getRevision() >= revision)
+                (response.getFragment()
+                                ? request.getFragment()
+                                : response.getHeader().getRevision() >= revision)
                         && !(isTooLarge && request.getFragment()),
                 () -> describe() + " gets whole revisions, or the fragments that it has asked for, not "
                         + ClientSession.textOf(response));

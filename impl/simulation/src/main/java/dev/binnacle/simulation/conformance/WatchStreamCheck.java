@@ -30,7 +30,7 @@ final class WatchStreamCheck {
     /** Responses to requests, which the method that has sent the request takes. */
     private final Deque<WatchResponse> answers = new ArrayDeque<>();
 
-    /** Whether the caller has lacked the permission for a watch at some time. A snapshot can skip that time. */
+    /** Whether a watch has awaited an event while its caller lacked the permission. A snapshot can skip that time. */
     private boolean wasForbidden;
 
     private boolean isReading = true;
@@ -72,7 +72,8 @@ final class WatchStreamCheck {
                 WatchResponse.newBuilder().setHeader(model.keySpace().header()).setCreated(true);
         if (request.getStartRevision() > 0) {
             long beforeStart = Math.max(1, request.getStartRevision() - 1);
-            expected.getHeaderBuilder().setRevision(Math.min(beforeStart, model.keySpace().revision()));
+            expected.getHeaderBuilder()
+                    .setRevision(Math.min(beforeStart, model.keySpace().revision()));
         }
         Optional<String> error = ExpectedError.of(() -> requireValid(request));
         if (error.isPresent()) {
@@ -137,7 +138,8 @@ final class WatchStreamCheck {
             if (watch != null) {
                 watch.requireResumable(actual);
                 // A watch that still reads the history names the revision that it has reached.
-                expected.getHeaderBuilder().setRevision(Math.max(1, actual.getHeader().getRevision()));
+                expected.getHeaderBuilder()
+                        .setRevision(Math.max(1, actual.getHeader().getRevision()));
             }
             requireEqual(expected.build(), actual);
         }
@@ -176,7 +178,11 @@ final class WatchStreamCheck {
     // ---- responses
 
     void noteForbidden() {
-        wasForbidden |= watches.values().stream().anyMatch(this::isForbidden);
+        for (ModelWatch watch : watches.values()) {
+            boolean isForbidden = isForbidden(watch);
+            watch.setForbidden(isForbidden);
+            wasForbidden |= isForbidden && watch.awaitsEvents();
+        }
     }
 
     private boolean isForbidden(ModelWatch watch) {
@@ -186,6 +192,7 @@ final class WatchStreamCheck {
 
     /** The model must be up to date. */
     void check() {
+        noteForbidden();
         mayLag |= !isLive();
         if (isLive()) {
             if (wasForbidden) {
@@ -194,9 +201,7 @@ final class WatchStreamCheck {
             session.await(
                     "the watches on m" + machine().number() + " get their events, or end if they are forbidden",
                     ClientSession.DEADLINE_MS,
-                    () -> hasAnswer()
-                            || watches.values().stream()
-                                    .noneMatch(watch -> watch.awaitsEvents() || isForbidden(watch)));
+                    () -> hasAnswer() || watches.values().stream().noneMatch(ModelWatch::awaitsEvents));
             wasForbidden = false;
         }
         session.require(
@@ -215,7 +220,7 @@ final class WatchStreamCheck {
         return !answers.isEmpty();
     }
 
-    /** Only a lost right ends a stream. The client goes on with a new one. */
+    /** Only an event without the right ends a stream. The client goes on with a new one. */
     private void onEnd(Status status) {
         session.require(
                 wasForbidden

@@ -14,11 +14,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Users and roles with the permissions computed from them. The maps are replaced on a change, never modified. */
-record AuthSnapshot(boolean isEnabled, long revision, Map<String, Account> accounts, Map<String, AuthRole> rolesByName)
+/**
+ * Users and roles with the permissions computed from them. The collections are replaced on a change, never modified.
+ *
+ * @param formerUsers the users as they were before their deletion or their last new password, the latest first
+ */
+record AuthSnapshot(
+        boolean isEnabled,
+        long revision,
+        Map<String, Account> accounts,
+        Map<String, AuthRole> rolesByName,
+        List<AuthUser> formerUsers)
         implements AuthState {
+    private static final String PASSWORD_ID_PREFIX = "hash ";
+    private static final int FORMER_USER_COUNT_MAX = 1_000;
 
     /** Byte order, in which etcd lists users and roles. */
     static final Comparator<String> BY_BYTES = Comparator.comparing(EtcdRecordCodec::text, Arrays::compareUnsigned);
@@ -35,7 +47,7 @@ record AuthSnapshot(boolean isEnabled, long revision, Map<String, Account> accou
                     .toList();
             return new Account(
                     user,
-                    "hash " + new String(user.password(), StandardCharsets.ISO_8859_1),
+                    PASSWORD_ID_PREFIX + new String(user.password(), StandardCharsets.ISO_8859_1),
                     keysOf(permissions, Permission.Kind.READ),
                     keysOf(permissions, Permission.Kind.WRITE));
         }
@@ -52,6 +64,19 @@ record AuthSnapshot(boolean isEnabled, long revision, Map<String, Account> accou
             return (needed.kind() == Permission.Kind.WRITE || readable.contains(needed.keys()))
                     && (needed.kind() == Permission.Kind.READ || writable.contains(needed.keys()));
         }
+    }
+
+    AuthSnapshot with(long nextRevision, Map<String, Account> nextAccounts, Map<String, AuthRole> nextRoles) {
+        return new AuthSnapshot(isEnabled, nextRevision, nextAccounts, nextRoles, formerUsers);
+    }
+
+    AuthSnapshot withFormer(AuthUser user) {
+        List<AuthUser> users = Stream.concat(
+                        Stream.of(user),
+                        formerUsers.stream().filter(other -> !other.name().equals(user.name())))
+                .limit(FORMER_USER_COUNT_MAX)
+                .toList();
+        return new AuthSnapshot(isEnabled, revision, accounts, rolesByName, users);
     }
 
     @Override
@@ -79,6 +104,24 @@ record AuthSnapshot(boolean isEnabled, long revision, Map<String, Account> accou
     public String passwordId(String user) {
         Account account = accounts.get(user);
         return account == null ? "" : account.passwordId;
+    }
+
+    @Override
+    public boolean hasPassword(String user, String passwordId) {
+        Account account = accounts.get(user);
+        if (account == null || account.passwordId.equals(passwordId)) {
+            return account != null;
+        }
+        byte[] hash = passwordId.substring(PASSWORD_ID_PREFIX.length()).getBytes(StandardCharsets.ISO_8859_1);
+        return PasswordTag.of(hash) == PasswordTag.of(account.user.password());
+    }
+
+    @Override
+    public List<byte[]> recentPasswords(String user) {
+        return Stream.concat(Stream.ofNullable(user(user)), formerUsers.stream())
+                .filter(each -> each.name().equals(user))
+                .map(AuthUser::password)
+                .toList();
     }
 
     @Override

@@ -35,6 +35,15 @@ public interface AuthState {
      */
     String passwordId(String user);
 
+    /** Whether the user has the password of this id, also if it was set again since: see {@link PasswordTag}. */
+    boolean hasPassword(String user, String passwordId);
+
+    /**
+     * The hashes of the user's current password and of the one before it, even if the user is deleted. The earlier one
+     * is kept only in this member's memory and for a while, so no command's effect may depend on it.
+     */
+    List<byte[]> recentPasswords(String user);
+
     /** The role with this name, or null. The role root can be granted without being created. */
     @Nullable
     AuthRole role(String name);

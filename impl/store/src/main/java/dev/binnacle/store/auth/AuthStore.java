@@ -49,7 +49,8 @@ public final class AuthStore {
                 enabled != null && enabled.length == 1 && enabled[0] == 1,
                 revision == null ? FIRST_REVISION : ByteBuffer.wrap(revision).getLong(),
                 accounts,
-                roles);
+                roles,
+                List.of());
     }
 
     /** The current state, immutable. */
@@ -68,7 +69,7 @@ public final class AuthStore {
 
     private void setEnabled(boolean isEnabled, long revision) {
         backend.put(Table.AUTH, ENABLED_KEY, new byte[] {(byte) (isEnabled ? 1 : 0)});
-        state = new AuthSnapshot(isEnabled, revision, state.accounts(), state.rolesByName());
+        state = new AuthSnapshot(isEnabled, revision, state.accounts(), state.rolesByName(), state.formerUsers());
     }
 
     private long nextRevision() {
@@ -84,7 +85,7 @@ public final class AuthStore {
         backend.put(Table.AUTH_USERS, EtcdRecordCodec.text(user.name()), EtcdAuthCodec.user(user));
         Map<String, Account> accounts = new HashMap<>(state.accounts());
         accounts.put(user.name(), Account.of(user, state.rolesByName()));
-        state = new AuthSnapshot(state.isEnabled(), nextRevision(), accounts, state.rolesByName());
+        state = state.with(nextRevision(), accounts, state.rolesByName());
         return DONE;
     }
 
@@ -96,7 +97,7 @@ public final class AuthStore {
         Map<String, Account> accounts = new HashMap<>(state.accounts());
         accounts.replaceAll((name, account) ->
                 account.user().roles().contains(role.name()) ? Account.of(account.user(), roles) : account);
-        state = new AuthSnapshot(state.isEnabled(), nextRevision(), accounts, roles);
+        state = state.with(nextRevision(), accounts, roles);
         return DONE;
     }
 
@@ -159,13 +160,14 @@ public final class AuthStore {
             if (state.isEnabled() && delete.name().equals(AuthUser.ROOT)) {
                 return refused(StoreError.INVALID_AUTH_MANAGEMENT);
             }
-            if (state.user(delete.name()) == null) {
+            AuthUser user = state.user(delete.name());
+            if (user == null) {
                 return refused(StoreError.USER_NOT_FOUND);
             }
             backend.delete(Table.AUTH_USERS, EtcdRecordCodec.text(delete.name()));
             Map<String, Account> accounts = new HashMap<>(state.accounts());
             accounts.remove(delete.name());
-            state = new AuthSnapshot(state.isEnabled(), nextRevision(), accounts, state.rolesByName());
+            state = state.withFormer(user).with(nextRevision(), accounts, state.rolesByName());
             return DONE;
         }
 
@@ -177,6 +179,9 @@ public final class AuthStore {
                 return refused(StoreError.USER_NOT_FOUND);
             }
             byte[] password = user.hasNoPassword() ? new byte[0] : change.password();
+            if (PasswordTag.of(password) != PasswordTag.of(user.password())) {
+                state = state.withFormer(user);
+            }
             return put(new AuthUser(user.name(), password, user.hasNoPassword(), user.roles()));
         }
 
@@ -241,7 +246,7 @@ public final class AuthStore {
                 backend.put(Table.AUTH_USERS, EtcdRecordCodec.text(name), EtcdAuthCodec.user(user));
                 return Account.of(user, roles);
             });
-            state = new AuthSnapshot(state.isEnabled(), nextRevision(), accounts, roles);
+            state = state.with(nextRevision(), accounts, roles);
             return DONE;
         }
 

@@ -13,15 +13,15 @@ import java.util.function.Predicate;
  * @param passwordId see {@link AuthState#passwordId}; empty if the caller has shown no token
  */
 public record Login(String user, String passwordId) {
-    /** Whether the user has been deleted, or has got a new password, since its token was issued. */
+    /** Whether the user has been deleted, or its password has been set, since its token was issued. */
     public boolean hasEndedIn(AuthState rules) {
         return rules.isEnabled() && !passwordId.isEmpty() && !passwordId.equals(rules.passwordId(user));
     }
 
-    /** The condition on which a watch of these keys goes on. */
+    /** The condition on which a watch of these keys gets events. It outlasts its token if the password is the same. */
     public Predicate<AuthState> mayRead(KeyRange keys) {
         return rules -> !rules.isEnabled()
-                || (!hasEndedIn(rules)
+                || ((passwordId.isEmpty() || rules.hasPassword(user, passwordId))
                         && rules.checkPermission(new Principal(user, rules.revision()), Permission.toRead(keys))
                                 .isEmpty());
     }

@@ -1,7 +1,6 @@
 package dev.binnacle.store.watch;
 
 import dev.binnacle.store.KeyRange;
-import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.mvcc.View;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -152,8 +151,13 @@ final class StreamState implements WatchHub.Stream {
         return REMOVALS_PER_TURN;
     }
 
-    /** Sends the watcher's events; returns false if the sink is full. */
+    /** Returns false if the sink is full, or if the watcher may not get these events and is cancelled instead. */
     boolean tryDeliver(Watcher watcher, WatchResponse response) {
+        if (!watcher.mayGet(response)) {
+            remove(watcher);
+            respond(new WatchResponse.Canceled(watcher.watchId, hub.publishedRevision(), 0, true));
+            return false;
+        }
         if (isSinkFull || !sink.offer(response)) {
             markBlocked();
             return false;
@@ -163,14 +167,6 @@ final class StreamState implements WatchHub.Stream {
             markBlocked();
         }
         return true;
-    }
-
-    /** Cancels a watcher whose client may not read its keys under these users and roles. */
-    void cancelIfForbidden(Watcher watcher, AuthState rules) {
-        if (!watcher.mayRead.test(rules)) {
-            remove(watcher);
-            respond(new WatchResponse.Canceled(watcher.watchId, hub.publishedRevision(), 0, true));
-        }
     }
 
     /** Cancels a watcher whose next revision is compacted. */
@@ -239,7 +235,7 @@ final class StreamState implements WatchHub.Stream {
             cancelCompacted(
                     watcher, view.compactRevision()); // kept history is only for the watchers that it was kept for
         } else {
-            cancelIfForbidden(watcher, view.authState());
+            watcher.judge(view.authState(), 0);
         }
     }
 

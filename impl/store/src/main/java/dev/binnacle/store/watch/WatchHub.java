@@ -159,6 +159,7 @@ public final class WatchHub {
         group.forEach(watcher -> {
             publishingWork += workOfSending(events.size());
             if (publishingWork > PUBLISHING_WORK_MAX
+                    || !watcher.mayGet(published) // it is cancelled in its turn
                     || !watcher.stream.tryDeliver(
                             watcher, new WatchResponse.Events(watcher.watchId, published, events))) {
                 place(watcher, published);
@@ -224,16 +225,19 @@ public final class WatchHub {
         streams.forEach(StreamState::sendProgress);
     }
 
-    /** Called for each change of users or roles, before any later revision is published. */
-    public void cancelForbidden(AuthState rules) {
+    /**
+     * Called for each change of users or roles, before any later revision is published. It ends no watch: one that has
+     * lost its right ends instead of getting a later event, unless the right is back by then.
+     */
+    public void rulesChanged(AuthState rules) {
         for (StreamState stream : streams) {
-            List.copyOf(stream.watchers()).forEach(watcher -> stream.cancelIfForbidden(watcher, rules));
+            stream.watchers().forEach(watcher -> watcher.judge(rules, published));
         }
     }
 
     /** Called after an installed snapshot has replaced the state. Watchers continue from their next revision. */
     public void snapshotInstalled(View view) {
-        cancelForbidden(view.authState());
+        rulesChanged(view.authState());
         Invariant.check(
                 view.revision() >= published,
                 "an installed snapshot is not older than the published revision",

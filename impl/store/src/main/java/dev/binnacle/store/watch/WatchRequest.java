@@ -24,7 +24,7 @@ public sealed interface WatchRequest {
     /**
      * @param watchId requested id; 0 assigns one
      * @param startRevision first revision to watch; 0 for the next one
-     * @param mayRead whether the client may read the keys under these users and roles; the watch ends once it may not
+     * @param mayRead whether the client may read the keys under these users and roles
      */
     record Create(long watchId, KeyRange keys, long startRevision, Options options, Predicate<AuthState> mayRead)
             implements WatchRequest {

@@ -15,11 +15,14 @@ final class Watcher {
     final long watchId;
     final EventFilter filter;
     final boolean wantsProgress;
-    final Predicate<AuthState> mayRead;
+    private final Predicate<AuthState> mayRead;
     /** The requested start revision; 0 for the next one. */
     final long startRevision;
     /** The next revision to send. It is not kept up to date while the watcher is in a group. */
     long nextRevision;
+
+    /** The last revision whose events the client may get; unlimited while its user may read the keys. */
+    private long readableThrough = Long.MAX_VALUE;
 
     /** Whether events were sent since the last progress interval began. */
     boolean hasSentEvents;
@@ -38,6 +41,28 @@ final class Watcher {
         this.wantsProgress = options.wantsProgress();
         this.mayRead = create.mayRead();
         this.startRevision = create.startRevision();
+    }
+
+    /** @param revision the last one that the earlier rules cover */
+    void judge(AuthState rules, long revision) {
+        readableThrough = mayRead.test(rules) ? Long.MAX_VALUE : Math.min(readableThrough, revision);
+    }
+
+    boolean mayGet(long revision) {
+        return revision <= readableThrough;
+    }
+
+    /** Whether all events of the response were written before the user lost its right, if it lacks the right now. */
+    boolean mayGet(WatchResponse response) {
+        if (readableThrough == Long.MAX_VALUE) {
+            return true;
+        }
+        if (response instanceof WatchResponse.LargeEvents large) {
+            return mayGet(large.changes().modRevision(large.changes().size() - 1));
+        }
+        return !(response instanceof WatchResponse.Events small)
+                || small.events().stream()
+                        .allMatch(watched -> mayGet(watched.event().kv().modRevision()));
     }
 
     boolean isUnsynced() {

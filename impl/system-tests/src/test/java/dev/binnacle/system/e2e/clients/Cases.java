@@ -20,6 +20,7 @@ final class Cases {
         Stream<Case> procedures = Stream.of(
                 new Case("auth-enable", Members.Kind.FOR_USERS, UserCases::authEnable),
                 new Case("same-password", Members.Kind.FOR_USERS, UserCases::samePassword),
+                new Case("wider-right", Members.Kind.FOR_USERS, UserCases::widerRight),
                 new Case("new-password", Members.Kind.FOR_USERS, UserCases::newPassword),
                 new Case("healing", Members.Kind.THREE, ClusterCases::healing),
                 new Case(UPGRADE, Members.Kind.THREE, ClusterCases::upgrade));

@@ -63,6 +63,7 @@ final class UserCases {
         var prepared = trial.programs(0, "ann", Driver::isGo).hold("ann");
         var anonymous = trial.programs().hold("anonymous");
         trial.enableAuthentication();
+        anonymous.watches().write(1);
         trial.expectNoSpinning();
         prepared.expect(GOES_ON);
         anonymous.expect(ERROR);
@@ -78,6 +79,18 @@ final class UserCases {
         ann.get("ann/k").expect(GOES_ON);
     }
 
+    /** They also change a permission by revoking it and granting another, while other keys are written. */
+    static void widerRight(Trial trial) throws Exception {
+        trial.enableAuthentication("ann");
+        var watches = trial.programs(0, "ann").watch("ann/k");
+        trial.administer(AuthGrpc.getRoleRevokePermissionMethod(), "role: 'ann' key: 'ann/' range_end: 'ann0'");
+        trial.write("ann/unwatched", 1);
+        trial.administer(
+                AuthGrpc.getRoleGrantPermissionMethod(),
+                "name: 'ann' perm { permType: READWRITE key: 'ann' range_end: 'ano' }");
+        watches.expect(GOES_ON);
+    }
+
     /** Programs that know only the former password must hear of that. */
     static void newPassword(Trial trial) throws Exception {
         trial.enableAuthentication("ann", "bob");
@@ -85,6 +98,7 @@ final class UserCases {
         var held = ann.hold("ann");
         var other = trial.programs(0, "bob").hold("bob");
         trial.administer(AuthGrpc.getUserChangePasswordMethod(), "name: 'ann' password: 'another'");
+        held.watches().write(1);
         trial.expectNoSpinning();
         other.expect(GOES_ON);
         held.expect(ERROR);
