@@ -122,7 +122,10 @@ class RequiredRightsTest {
         }
     }
 
-    /** The change is applied only when the member first asks its leader, as on a member that is behind. */
+    /**
+     * The change is applied only when the member first asks its leader, as on a member that is behind. A watch begins
+     * without that, because its events are judged.
+     */
     @ParameterizedTest
     @MethodSource("methods")
     void a_member_that_is_behind_refuses_the_token_of_an_old_password(Row row) throws IOException {
@@ -133,7 +136,8 @@ class RequiredRightsTest {
                     server.member.view().authState().asRoot(new AuthCommand.ChangePassword("root", new byte[1])));
             server.requests.execute(request);
         };
-        boolean isServed = row.right.equals("nothing") || row.method.matches("Maintenance/Status|Cluster/MemberList");
+        boolean isServed =
+                row.right.equals("nothing") || row.method.matches("Maintenance/Status|Cluster/MemberList|Watch/Watch");
 
         String answer = answerOf(server, row);
 
