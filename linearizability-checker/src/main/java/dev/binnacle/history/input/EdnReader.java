@@ -207,7 +207,7 @@ public final class EdnReader {
             if (current == END) {
                 throw new IOException("the input ends in '#<'");
             }
-            copyRun(text);
+            text.write(current);
             advance();
         }
         advance();
@@ -293,7 +293,7 @@ public final class EdnReader {
                 advance();
                 text.writeBytes(EscapedText.unescape(current, this::nextDigit));
             } else {
-                text.write(current);
+                copyRun(text);
             }
         }
         advance();
