@@ -60,8 +60,8 @@ final class SurvivorRule {
         }
         if (!answers.clusters().isEmpty()) {
             return Optional.of("the member at " + answers.clusters().firstKey() + " runs. Restart it with the same"
-                    + " flag, or, if it has the restored data already, empty the data dir of this member. If the cluster"
-                    + " serves, and needs no rescue, remove the flag");
+                    + " flag, or, if it has the restored data already, empty the data dir of this member. If it has"
+                    + " healed since that time, give all members a new one. If no rescue is needed, remove the flag");
         }
         Map<Long, Sender> waiting = new HashMap<>();
         answers.replies().values().stream()

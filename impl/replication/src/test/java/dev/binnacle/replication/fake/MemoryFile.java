@@ -9,9 +9,13 @@ public final class MemoryFile implements SmallFile {
     public Optional<byte[]> content = Optional.empty();
     public int writeCount;
     public boolean isFull;
+    public boolean isUnreadable;
 
     @Override
-    public Optional<byte[]> read() {
+    public Optional<byte[]> read() throws IOException {
+        if (isUnreadable) {
+            throw new IOException("Input/output error");
+        }
         return content;
     }
 

@@ -1,6 +1,7 @@
 package dev.binnacle.replication.lineage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
@@ -204,6 +205,15 @@ class LineageGuardTest {
         assertThat(member("1a 2b 2b", 3, 3).own().current().spans()).containsExactly(new TermSpan(2, 0xc5, 2, 3));
         dataDirId++;
         assertThat(member("1a 2b 2b", 3, 3).own().current().spans()).containsExactly(new TermSpan(2, 0, 3, 3));
+    }
+
+    @Test
+    void a_damaged_file_has_lost_its_marks_but_one_that_cannot_be_read_ends_the_start() {
+        file.content = Optional.of(new byte[] {1});
+        assertThat(member("1a 2b 2b", 3, 3).own().current().spans()).containsExactly(new TermSpan(2, 0, 3, 3));
+
+        file.isUnreadable = true;
+        assertThatThrownBy(() -> member("1a 2b 2b", 3, 3)).hasMessageContaining("cannot read the file member/lineage");
     }
 
     @Test

@@ -132,6 +132,12 @@ class StoriesTest {
     }
 
     @Test
+    void restored_members_keep_their_data_beside_the_former_cluster() {
+        assertThat(play("found 3 new; snapshot; write; restore r--; idle 123; restore -r-; serve 12"))
+                .isEqualTo(Ending.SOME_WAIT);
+    }
+
+    @Test
     void a_member_that_has_only_its_first_entries_joins_a_restored_cluster() {
         assertThat(play("found 3 new; snapshot; stop; restore err; run 1; serve 12"))
                 .isEqualTo(Ending.ALL_SERVE);

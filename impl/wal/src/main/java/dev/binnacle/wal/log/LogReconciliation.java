@@ -36,8 +36,13 @@ public final class LogReconciliation {
                     + " but the log begins after entry "
                     + recovered.snapshot().index() + ": the database is older than the log");
         }
+        // A crash between the two writes below leaves a reset log with its former term.
+        boolean isHalfReset =
+                recovered.entries().isEmpty() && recovered.hardState().term() < state.appliedTerm();
         // The index alone is not enough: the log may have diverged from the entries that the state machine applied.
-        if (appliedIndex <= recovered.lastIndex() && recovered.termAt(appliedIndex) == state.appliedTerm()) {
+        if (!isHalfReset
+                && appliedIndex <= recovered.lastIndex()
+                && recovered.termAt(appliedIndex) == state.appliedTerm()) {
             return recovered;
         }
         SnapshotMeta meta = new SnapshotMeta(

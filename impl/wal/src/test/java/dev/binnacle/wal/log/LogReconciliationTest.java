@@ -63,6 +63,15 @@ class LogReconciliationTest {
     }
 
     @Test
+    void a_reset_that_a_crash_has_interrupted_is_completed() {
+        try (WriteAheadLog log = PlainFileLog.open(CONFIG, storage)) {
+            log.resetTo(new SnapshotMeta(4, 5, MEMBERS));
+        }
+
+        assertThat(reconcile(4, 5).hardState()).isEqualTo(new HardState(5, HardState.NONE, 4));
+    }
+
+    @Test
     void a_database_from_before_the_snapshot_is_refused() {
         assertThatThrownBy(() -> reconcile(0, 0))
                 .hasMessage("the database ends at entry 0 but the log begins after entry 1:"
