@@ -161,7 +161,7 @@
                 <configuration>
                   <target>
                     <java classname="dev.binnacle.testing.BundleCompressor" classpathref="maven.compile.classpath" fork="true"
-                          failonerror="true" maxmemory="2g">
+                          failonerror="true" maxmemory="3g">
                       <arg file="${project.build.directory}/${project.build.finalName}.jar"/>
                     </java>
                   </target>
