@@ -29,6 +29,7 @@ import dev.binnacle.faults.recording.LeaseEvent;
 import dev.binnacle.faults.recording.OperationStatistics;
 import dev.binnacle.faults.recording.RecordedClient;
 import dev.binnacle.faults.recording.RunClock;
+import dev.binnacle.faults.store.StoreApi;
 import dev.binnacle.faults.workload.HistoryWatcher;
 import dev.binnacle.faults.workload.ServiceProbe;
 import dev.binnacle.faults.workload.Workload;
@@ -316,6 +317,14 @@ final class CampaignRun {
                         FaultParser.parse(fault.words()).requiredCapabilities().contains(capability));
     }
 
+    /** The previous build may be one that promises no more than etcd. */
+    private StoreApi judgedApi() {
+        SystemUnderTest system = environment.system();
+        return system.store() == null && system.name().equals("binnacle") && environment.previous() == null
+                ? StoreApi.BINNACLE
+                : system.api();
+    }
+
     private List<ValidatorResult> runScenario(
             CampaignCluster cluster, RunClock runClock, Map<Capability, String> missing) throws IOException {
         double cpuPressureBeforeSeconds = HostCapabilities.cpuPressureSeconds(); // the clock has just started
@@ -323,11 +332,7 @@ final class CampaignRun {
                 new RecordedClient.MemberDirectory(cluster::members, cluster.backend()::clientEndpoint);
         List<ValidatorResult> results = new ArrayList<>();
         try (HistoryRecorder recorder = new HistoryRecorder(
-                        directory,
-                        runClock,
-                        statistics,
-                        cluster.system().api(),
-                        ClusterStartup.readInitialState(cluster));
+                        directory, runClock, statistics, judgedApi(), ClusterStartup.readInitialState(cluster));
                 LeaderPoller poller = new LeaderPoller(cluster, runClock);
                 RecordedClient adminClient = new RecordedClient(recorder, members, "admin", 0, scenario.seed());
                 WorkloadRunner runner = new WorkloadRunner(recorder, scenario.stepsPerSecond())) {

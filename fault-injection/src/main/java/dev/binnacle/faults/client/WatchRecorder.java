@@ -20,6 +20,7 @@ public final class WatchRecorder implements ClientResponseObserver<WatchRequest,
     private final List<Watch.Response> responses = new ArrayList<>(); // guarded by this
     private @Nullable ClientCallStreamObserver<WatchRequest> requests;
     private long receivedRevision; // guarded by this
+    private long createdRevision; // guarded by this
     private boolean isEnded; // guarded by this
     private OptionalLong createdNanoTime = OptionalLong.empty(); // guarded by this
     private final String key;
@@ -70,11 +71,12 @@ public final class WatchRecorder implements ClientResponseObserver<WatchRequest,
         isEnded |= response.getCanceled();
         if (response.getCreated() && createdNanoTime.isEmpty()) {
             createdNanoTime = OptionalLong.of(System.nanoTime());
+            createdRevision = response.getHeader().getRevision();
         }
         notifyAll();
     }
 
-    /** The header contains the revision of the store, which is ahead of the events while a watch catches up. */
+    /** In etcd, the header has the revision of the store, which is ahead of the events while a watch catches up. */
     private void add(Watch.Response response) {
         responses.add(response);
         if (response.isProgress()) {
@@ -114,6 +116,11 @@ public final class WatchRecorder implements ClientResponseObserver<WatchRequest,
     /** The {@link System#nanoTime} at which the member confirmed the creation of the watch, if it has. */
     public synchronized OptionalLong createdNanoTime() {
         return createdNanoTime;
+    }
+
+    /** The revision in the header of the answer to the create request; 0 until then. */
+    public synchronized long createdRevision() {
+        return createdRevision;
     }
 
     public long start() {

@@ -13,12 +13,19 @@ import org.jspecify.annotations.Nullable;
  * What clients may ask of a store, and what is judged of its responses.
  *
  * @param isKubernetes whether the store supports only the requests of Kubernetes' API server
+ * @param hasResumableHeaders whether a client may resume a watch after the revision of any header, which etcd does not
+ *     promise
  */
-public record StoreApi(boolean isKubernetes, Set<Deviation> accepted) {
+public record StoreApi(boolean isKubernetes, Set<Deviation> accepted, boolean hasResumableHeaders) {
     public static final StoreApi ETCD = new StoreApi(false, Set.of());
+    public static final StoreApi BINNACLE = new StoreApi(false, Set.of(), true);
 
     public StoreApi {
         accepted = Set.copyOf(accepted);
+    }
+
+    public StoreApi(boolean isKubernetes, Set<Deviation> accepted) {
+        this(isKubernetes, accepted, false);
     }
 
     /** The start of the range that contains the keys of all workloads. */
@@ -62,9 +69,12 @@ public record StoreApi(boolean isKubernetes, Set<Deviation> accepted) {
                 "");
     }
 
-    /** Returns the watch without the fields of the accepted deviations. */
+    /**
+     * Returns the watch without the fields of the accepted deviations. A header that promises more than its events is
+     * followed by a progress notification, which says the same to the checker.
+     */
     public Watch judged(Watch watch) {
-        if (accepted.isEmpty()) {
+        if (accepted.isEmpty() && !hasResumableHeaders) {
             return watch;
         }
         List<Watch.Response> responses = new ArrayList<>();
@@ -80,6 +90,9 @@ public record StoreApi(boolean isKubernetes, Set<Deviation> accepted) {
             reached = events.isEmpty()
                     ? each.revision()
                     : events.get(events.size() - 1).keyValue().mod();
+            if (hasResumableHeaders && reached < each.revision()) {
+                responses.add(new Watch.Response(each.revision(), List.of(), true, 0));
+            }
         }
         return new Watch(
                 watch.key(),

@@ -1,6 +1,5 @@
 package dev.binnacle.etcd;
 
-import java.util.function.BooleanSupplier;
 import dev.binnacle.etcd.auth.AuthQueries;
 import dev.binnacle.etcd.auth.AuthService;
 import dev.binnacle.etcd.auth.PasswordHasher;
@@ -46,6 +45,7 @@ import dev.binnacle.store.command.RequestValidator;
 import io.grpc.ServerServiceDefinition;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** The gRPC services and the monitoring endpoints of one member, without sockets. {@link EtcdServer} adds those. */

@@ -24,7 +24,7 @@ record HttpAccessFilter(HttpAccess policy, HttpService service) implements HttpS
             exchange.addHeader("access-control-allow-headers", "accept, content-type, authorization");
         }
         if (request.method().equals("OPTIONS")) {
-            exchange.respond(HttpResponse.text(200, ""));
+            exchange.respond(HttpResponse.empty(200));
         } else {
             service.serve(request, exchange);
         }

@@ -1,10 +1,10 @@
 package dev.binnacle.etcd;
 
-import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.http.HttpExchange;
 import dev.binnacle.etcd.http.HttpRequest;
 import dev.binnacle.etcd.http.HttpResponse;
 import dev.binnacle.etcd.http.HttpService;
+import dev.binnacle.etcd.refusal.Refusal;
 import java.nio.charset.StandardCharsets;
 
 /** Rejects JSON calls while the member has not joined its cluster, and passes other requests on. */

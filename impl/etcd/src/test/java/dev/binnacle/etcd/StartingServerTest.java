@@ -1,7 +1,5 @@
 package dev.binnacle.etcd;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.etcd.api.KVGrpc;
@@ -24,6 +22,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The client port of a member that has not joined its cluster. */
 class StartingServerTest {
@@ -87,11 +87,19 @@ class StartingServerTest {
     void refuses_a_grpc_call_that_has_not_waited_for_its_settings() throws IOException {
         try (RawHttp2Client http2 = new RawHttp2Client(address())) {
             byte[] headers = RawHttp2Client.headers(
-                    ":method", "POST", ":scheme", "http", ":path", "/etcdserverpb.KV/Put", "content-type", "application/grpc");
+                    ":method",
+                    "POST",
+                    ":scheme",
+                    "http",
+                    ":path",
+                    "/etcdserverpb.KV/Put",
+                    "content-type",
+                    "application/grpc");
             http2.send(RawHttp2Client.HEADERS, RawHttp2Client.END_HEADERS, 1, headers);
             http2.send(RawHttp2Client.DATA, RawHttp2Client.END_STREAM, 1, new byte[] {0, 0, 0, 0, 3, 10, 1, 'k'});
 
-            assertThat(http2.next(RawHttp2Client.HEADERS).flags() & RawHttp2Client.END_STREAM).isOne();
+            assertThat(http2.next(RawHttp2Client.HEADERS).flags() & RawHttp2Client.END_STREAM)
+                    .isOne();
             assertThat(member.view().revision()).isEqualTo(1);
         }
     }

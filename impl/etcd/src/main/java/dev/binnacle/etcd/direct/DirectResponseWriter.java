@@ -1,8 +1,8 @@
 package dev.binnacle.etcd.direct;
 
-import dev.binnacle.etcd.refusal.Refusal;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
+import dev.binnacle.etcd.refusal.Refusal;
 import io.grpc.InternalMetadata;
 import io.grpc.InternalStatus;
 import io.grpc.Metadata;

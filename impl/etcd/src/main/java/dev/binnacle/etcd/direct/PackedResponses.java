@@ -33,7 +33,8 @@ final class PackedResponses {
     private static final byte[] HEADERS = "\210\017\020\020application/grpc".getBytes(StandardCharsets.ISO_8859_1);
 
     /** Literal names and values, each after its length. The message is empty. */
-    private static final byte[] TRAILERS = ("\000\013grpc-status\001" + "0\000\014grpc-message\000").getBytes(StandardCharsets.ISO_8859_1);
+    private static final byte[] TRAILERS =
+            ("\000\013grpc-status\001" + "0\000\014grpc-message\000").getBytes(StandardCharsets.ISO_8859_1);
 
     private final Http2ConnectionHandler handler;
     private final ChannelHandlerContext context;

@@ -13,6 +13,14 @@ public interface PartWriter {
         PartWriter newPartWriter();
     }
 
+    /** Whether {@link #setSize} must precede the first part. */
+    default boolean needsSize() {
+        return false;
+    }
+
+    /** @param sizeBytes of all parts */
+    default void setSize(long sizeBytes) {}
+
     /**
      * Takes over the buffer.
      *

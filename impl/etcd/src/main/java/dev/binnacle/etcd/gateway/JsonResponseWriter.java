@@ -57,13 +57,25 @@ final class JsonResponseWriter {
     PartWriter newPartWriter() {
         return new PartWriter() {
             private boolean isFirst = true;
+            private long messageBytes;
+
+            /** Simple clients of a stream parse each chunk as one message. */
+            @Override
+            public boolean needsSize() {
+                return isStream && exchange.needsSizeOfParts();
+            }
+
+            @Override
+            public void setSize(long sizeBytes) {
+                messageBytes = sizeBytes;
+            }
 
             @Override
             public void write(ByteBuf part, boolean isLast, Consumer<Boolean> onWritten) {
                 byte[] bytes = ByteBufUtil.getBytes(part);
                 part.release();
                 beginResponse();
-                exchange.sendPart(bytes, isFirst, isLast, onWritten);
+                exchange.sendPart(bytes, messageBytes, isFirst, isLast, onWritten);
                 isFirst = false;
                 isInsideMessage = !isLast;
                 if (isLast && !isStream) {
@@ -82,8 +94,14 @@ final class JsonResponseWriter {
     private void beginResponse() {
         if (!hasBegun) {
             hasBegun = true;
-            exchange.beginResponse(CONTENT_TYPE);
+            addMetadata();
+            exchange.beginResponse(200, CONTENT_TYPE);
         }
+    }
+
+    /** etcd's gateway passes on the headers of the gRPC response, which a call that fails at once does not have. */
+    private void addMetadata() {
+        exchange.addHeader("grpc-metadata-content-type", "application/grpc");
     }
 
     void close(Status status) {
@@ -92,10 +110,13 @@ final class JsonResponseWriter {
         } else if (!status.isOk()) {
             fail(status);
         } else if (isStream) {
-            beginResponse();
+            if (!hasBegun) {
+                exchange.beginResponse(200, "");
+            }
             exchange.endResponse();
         } else {
             Message message = Objects.requireNonNull(unaryResponse, "a successful unary call has a response message");
+            addMetadata();
             respond(message);
         }
     }
@@ -118,6 +139,10 @@ final class JsonResponseWriter {
                 .setCode(status.getCode().value())
                 .setMessage(Objects.requireNonNullElse(status.getDescription(), "")));
         byte[] body = utf8(isStream ? "{\"error\":" + error + "}\n" : error);
+        if (isStream && !hasBegun) {
+            hasBegun = true;
+            exchange.beginResponse(httpStatus(status.getCode()), CONTENT_TYPE);
+        }
         if (hasBegun) {
             exchange.sendChunk(body);
             exchange.endResponse();

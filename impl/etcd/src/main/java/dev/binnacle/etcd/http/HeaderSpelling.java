@@ -3,6 +3,8 @@ package dev.binnacle.etcd.http;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,9 @@ final class HeaderSpelling extends ChannelOutboundHandlerAdapter {
             List<Map.Entry<String, String>> fields = headers.entries();
             headers.clear();
             fields.forEach(field -> headers.add(spell(field.getKey()), field.getValue()));
+            if (headers.contains(HttpHeaderNames.CONNECTION, HttpHeaderValues.UPGRADE, true)) {
+                headers.set("Connection", "Upgrade");
+            }
         }
         context.write(message, promise);
     }

@@ -1,5 +1,8 @@
 package dev.binnacle.etcd.http;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
@@ -12,6 +15,7 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
@@ -32,6 +36,9 @@ record Http1ResponseWriter(
         ChannelHandlerContext context, FullHttpRequest request, boolean keepsAlive, Runnable afterResponse)
         implements ResponseWriter {
     private static final int TEXT_BYTES_MAX = 1024 * 1024;
+
+    /** etcd sends a larger body as one chunk. */
+    private static final int UNCHUNKED_BYTES_MAX = 2048;
     /**
      * Browser scripts cannot set headers on a websocket, so they send their token as the name of a second subprotocol.
      */
@@ -44,7 +51,11 @@ record Http1ResponseWriter(
                 version(),
                 HttpResponseStatus.valueOf(response.status()),
                 isHead ? Unpooled.EMPTY_BUFFER : Unpooled.wrappedBuffer(response.body()));
-        out.headers().setInt(HttpHeaderNames.CONTENT_LENGTH, response.body().length);
+        if (response.body().length > UNCHUNKED_BYTES_MAX && supportsChunks() && !isHead) {
+            HttpUtil.setTransferEncodingChunked(out, true);
+        } else {
+            HttpUtil.setContentLength(out, response.body().length);
+        }
         setHeaders(out, response);
         HttpUtil.setKeepAlive(out, keepsAlive);
         return finish(out, keepsAlive);
@@ -60,8 +71,7 @@ record Http1ResponseWriter(
     }
 
     private void setHeaders(io.netty.handler.codec.http.HttpResponse out, HttpResponse response) {
-        out.headers().set(HttpHeaderNames.CONTENT_TYPE, response.contentType());
-        response.headers().forEach((name, value) -> out.headers().set(name, value));
+        response.allHeaders().forEach((name, value) -> out.headers().set(name, value));
     }
 
     private Future<?> finish(HttpObject last, boolean staysOpen) {
@@ -87,6 +97,24 @@ record Http1ResponseWriter(
     @Override
     public Future<?> sendChunk(byte[] chunk) {
         return context.writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(chunk)));
+    }
+
+    @Override
+    public boolean needsSizeOfParts() {
+        return supportsChunks();
+    }
+
+    /** Netty's encoder would make a chunk of each part, so these bytes go past it. */
+    @Override
+    public Future<?> sendPart(byte[] part, long messageBytes, boolean isFirst, boolean isLast) {
+        if (messageBytes == 0) {
+            return sendChunk(part);
+        }
+        String before = isFirst ? Long.toHexString(messageBytes) + "\r\n" : "";
+        ByteBuf bytes =
+                Unpooled.wrappedBuffer(before.getBytes(US_ASCII), part, (isLast ? "\r\n" : "").getBytes(US_ASCII));
+        ChannelHandlerContext encoder = context.pipeline().context(HttpServerCodec.class);
+        return (encoder == null ? context : encoder).writeAndFlush(bytes); // a closed connection has no encoder
     }
 
     @Override

@@ -32,10 +32,8 @@ record Http2ResponseWriter(
     }
 
     private static Http2Headers headers(HttpResponse response) {
-        Http2Headers headers = new DefaultHttp2Headers()
-                .status(Integer.toString(response.status()))
-                .set(HttpHeaderNames.CONTENT_TYPE, response.contentType());
-        response.headers().forEach(headers::set);
+        Http2Headers headers = new DefaultHttp2Headers().status(Integer.toString(response.status()));
+        response.allHeaders().forEach(headers::set);
         return headers;
     }
 

@@ -111,12 +111,12 @@ public final class HttpExchange {
         }
     }
 
-    /** Begins a response of unknown length with status 200. */
-    public void beginResponse(String contentType) {
+    /** Begins a response of unknown length. */
+    public void beginResponse(int status, String contentType) {
         if (!isComplete) {
             isStream = true;
             responseWriter.beginResponse(
-                    HttpResponse.of(200, contentType, new byte[0]).with(headers));
+                    HttpResponse.of(status, contentType, new byte[0]).with(headers));
         }
     }
 
@@ -127,18 +127,24 @@ public final class HttpExchange {
         }
     }
 
+    /** See {@link ResponseWriter#needsSizeOfParts}. */
+    public boolean needsSizeOfParts() {
+        return responseWriter.needsSizeOfParts();
+    }
+
     /**
-     * Sends a chunk that is only a part of a message.
+     * Sends a part of a message.
      *
+     * @param messageBytes of all its parts; 0 if that is not known
      * @param onWritten gets whether the part has left this member
      */
-    public void sendPart(byte[] part, boolean isFirst, boolean isLast, Consumer<Boolean> onWritten) {
+    public void sendPart(byte[] part, long messageBytes, boolean isFirst, boolean isLast, Consumer<Boolean> onWritten) {
         if (isComplete) {
             onWritten.accept(false);
             return;
         }
         pendingBytes += part.length;
-        Future<?> written = responseWriter.sendPart(part, isFirst, isLast);
+        Future<?> written = responseWriter.sendPart(part, messageBytes, isFirst, isLast);
         countWhenSent(written, part.length);
         written.addListener(sent -> eventLoop.execute(() -> onWritten.accept(sent.isSuccess())));
     }

@@ -1,11 +1,16 @@
 package dev.binnacle.etcd.http;
 
+import io.netty.handler.codec.DateFormatter;
 import java.nio.charset.StandardCharsets;
+import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** @param headers other than content type and length; names in lower case */
-@SuppressWarnings("ArrayRecordComponent") // never compared
+/**
+ * @param contentType empty for none
+ * @param headers other than content type, length and date; names in lower case
+ */
+@SuppressWarnings({"ArrayRecordComponent", "JavaUtilDate"}) // never compared; Netty formats only such dates
 public record HttpResponse(int status, String contentType, byte[] body, Map<String, String> headers) {
     private static final String PLAIN_TEXT = "text/plain; charset=utf-8";
 
@@ -15,6 +20,20 @@ public record HttpResponse(int status, String contentType, byte[] body, Map<Stri
 
     public static HttpResponse text(int status, String body) {
         return of(status, PLAIN_TEXT, body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static HttpResponse empty(int status) {
+        return of(status, "", new byte[0]);
+    }
+
+    /** The headers that all versions of HTTP have in common. */
+    Map<String, String> allHeaders() {
+        Map<String, String> all = new LinkedHashMap<>(headers);
+        if (!contentType.isEmpty()) {
+            all.put("content-type", contentType);
+        }
+        all.put("date", DateFormatter.format(new Date()));
+        return all;
     }
 
     public HttpResponse with(String name, String value) {

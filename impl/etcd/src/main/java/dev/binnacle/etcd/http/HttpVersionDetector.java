@@ -151,6 +151,7 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
         }
         MessageFraming.install(grpcHandler.connection());
         pipeline.addAfter(context.name(), null, grpcHandler);
+        grpcHandler.connection().addListener(new EarlyEndReset(grpcHandler, pipeline.context(grpcHandler)));
         pipeline.addAfter(context.name(), null, new PingAckDelay());
         grpcHandler.handleProtocolNegotiationCompleted(attributes, null);
         pipeline.remove(this);

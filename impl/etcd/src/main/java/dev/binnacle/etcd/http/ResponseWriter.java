@@ -14,8 +14,17 @@ interface ResponseWriter {
     /** The future completes when the chunk is written to the socket. */
     Future<?> sendChunk(byte[] chunk);
 
-    /** As {@link #sendChunk}, for a part of a message. Only a websocket marks where a message begins and ends. */
-    default Future<?> sendPart(byte[] part, boolean isFirst, boolean isLast) {
+    /** Whether the parts of a message are one chunk only if their size is known before the first. */
+    default boolean needsSizeOfParts() {
+        return false;
+    }
+
+    /**
+     * As {@link #sendChunk}, for a part of a message.
+     *
+     * @param messageBytes of all parts; 0 if that is not known
+     */
+    default Future<?> sendPart(byte[] part, long messageBytes, boolean isFirst, boolean isLast) {
         return sendChunk(part);
     }
 

@@ -29,11 +29,11 @@ record WebSocketResponseWriter(ChannelHandlerContext context, WebSocketServerHan
 
     @Override
     public Future<?> sendChunk(byte[] chunk) {
-        return sendPart(chunk, true, true);
+        return sendPart(chunk, chunk.length, true, true);
     }
 
     @Override
-    public Future<?> sendPart(byte[] part, boolean isFirst, boolean isLast) {
+    public Future<?> sendPart(byte[] part, long messageBytes, boolean isFirst, boolean isLast) {
         boolean endsWithNewline = isLast && part.length > 0 && part[part.length - 1] == '\n';
         ByteBuf text = Unpooled.wrappedBuffer(part, 0, endsWithNewline ? part.length - 1 : part.length);
         return context.writeAndFlush(

@@ -31,7 +31,9 @@ public final class DebugEndpoints implements HttpService {
         if (!isProfile && !path.equals("/debug/vars")) {
             fallback.serve(request, exchange);
         } else if (!request.method().equals("GET")) {
-            exchange.respond(HttpResponse.text(405, "Method Not Allowed\n").with("allow", "GET"));
+            exchange.respond(HttpResponse.text(405, "Method Not Allowed\n")
+                    .with("allow", "GET")
+                    .with("x-content-type-options", "nosniff"));
         } else if (!isProfile) {
             byte[] vars = RuntimeVars.json().getBytes(StandardCharsets.UTF_8);
             exchange.respond(HttpResponse.of(200, "application/json; charset=utf-8", vars));

@@ -1,12 +1,11 @@
 package dev.binnacle.etcd.monitoring;
 
-import dev.binnacle.etcd.refusal.Refusal;
-import java.util.function.BooleanSupplier;
 import dev.binnacle.etcd.http.HttpExchange;
 import dev.binnacle.etcd.http.HttpRequest;
 import dev.binnacle.etcd.http.HttpResponse;
 import dev.binnacle.etcd.http.HttpService;
 import dev.binnacle.etcd.monitoring.HealthChecks.HealthCheck;
+import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.service.ApiVersion;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPOutputStream;

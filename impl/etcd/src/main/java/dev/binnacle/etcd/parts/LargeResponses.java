@@ -1,6 +1,7 @@
 package dev.binnacle.etcd.parts;
 
 import dev.binnacle.etcd.api.ResponseHeader;
+import dev.binnacle.etcd.direct.PartWriter;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.memory.Share;
@@ -10,6 +11,7 @@ import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.etcd.rpc.UnaryCall;
 import dev.binnacle.etcd.service.ServiceEnvironment;
 import dev.binnacle.store.Result;
+import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
@@ -78,7 +80,48 @@ public final class LargeResponses {
         return isJson ? JsonEncoding.sectionsOf(message, isStream) : ProtobufEncoding.sectionsOf(message);
     }
 
+    /** The size of a message in JSON is known only when it has been encoded, so some messages are encoded twice. */
     private void start(List<Section> sections, PartChannel channel, Consumer<Boolean> onEnd) {
+        if (!channel.writer().needsSize()) {
+            sendParts(sections, channel, onEnd);
+            return;
+        }
+        SizeCounter counter = new SizeCounter(channel.writer());
+        sendParts(
+                sections,
+                new PartChannel(counter, channel.eventLoop(), channel.description(), channel.memory()),
+                isCounted -> {
+                    if (isCounted) {
+                        channel.writer().setSize(counter.sizeBytes);
+                        sendParts(sections, channel, onEnd);
+                    } else {
+                        onEnd.accept(false);
+                    }
+                });
+    }
+
+    private static final class SizeCounter implements PartWriter {
+        private final PartWriter call;
+        private long sizeBytes;
+
+        SizeCounter(PartWriter call) {
+            this.call = call;
+        }
+
+        @Override
+        public void write(ByteBuf part, boolean isLast, Consumer<Boolean> onWritten) {
+            sizeBytes += part.readableBytes();
+            part.release();
+            onWritten.accept(true);
+        }
+
+        @Override
+        public void reset() {
+            call.reset();
+        }
+    }
+
+    private void sendParts(List<Section> sections, PartChannel channel, Consumer<Boolean> onEnd) {
         new PartSender(resources, new MessageParts(sections, resources.partSizeBytes()), channel, onEnd).start();
     }
 }

@@ -71,7 +71,8 @@ final class OpenWatches {
             return new WatchResponse.Created(created.watchId(), beforeRequestedStart(created.revision()));
         }
         return response instanceof WatchResponse.Refused refused
-                ? new WatchResponse.Refused(refused.watchId(), beforeRequestedStart(refused.revision()), refused.reason())
+                ? new WatchResponse.Refused(
+                        refused.watchId(), beforeRequestedStart(refused.revision()), refused.reason())
                 : response;
     }
 

@@ -122,7 +122,8 @@ public final class WatchResponseMapper {
         long sizeBytes = fragment.getSerializedSize();
         for (int index = 0; usesFragments && index < events.count(); index++) {
             if (index > start && sizeBytes + events.fieldSizeBytes(index) >= fragmentBytesMax) {
-                messages.add(LargeMessage.of(fragmentBefore(events.revisionOf(index), fragment), EVENTS, events.slice(start, index)));
+                messages.add(LargeMessage.of(
+                        fragmentBefore(events.revisionOf(index), fragment), EVENTS, events.slice(start, index)));
                 start = index;
                 sizeBytes = fragment.getSerializedSize();
             }

@@ -27,7 +27,12 @@ public final class WatchService {
     private final MemoryAccount memory;
     private final UnusedStreams unusedStreams;
 
-    public WatchService(MemberApi member, WatchSender sender, WatchMetrics metrics, MemoryAccount memory, int streamsPerConnectionMax) {
+    public WatchService(
+            MemberApi member,
+            WatchSender sender,
+            WatchMetrics metrics,
+            MemoryAccount memory,
+            int streamsPerConnectionMax) {
         this.member = member;
         this.sender = sender;
         this.metrics = metrics;

@@ -1,7 +1,5 @@
 package dev.binnacle.etcd.direct;
 
-import java.util.HashSet;
-import java.util.Set;
 import static dev.binnacle.etcd.fixture.RawHttp2Client.DATA;
 import static dev.binnacle.etcd.fixture.RawHttp2Client.END_HEADERS;
 import static dev.binnacle.etcd.fixture.RawHttp2Client.END_STREAM;
@@ -24,8 +22,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -179,7 +179,8 @@ class DirectCallHandlerTest {
                 }
             }
         }
-        assertThat(headers).containsOnly(":status=200 0", "content-type=application/grpc 0", "grpc-status=0 1", "grpc-message= 1");
+        assertThat(headers)
+                .containsOnly(":status=200 0", "content-type=application/grpc 0", "grpc-status=0 1", "grpc-message= 1");
         assertThat(bodies.values())
                 .hasSize(callCount)
                 .allSatisfy(body -> assertThat(body.toByteArray())
@@ -196,7 +197,9 @@ class DirectCallHandlerTest {
             sendRangesTogether(client, 20, "k", firstFrameBytes);
             sendRange(client, 41, "none", firstFrameBytes);
             Set<Integer> answered = new HashSet<>();
-            for (int id = client.next(HEADERS).streamId(); id != 41; id = client.next(HEADERS).streamId()) {
+            for (int id = client.next(HEADERS).streamId();
+                    id != 41;
+                    id = client.next(HEADERS).streamId()) {
                 answered.add(id);
             }
 

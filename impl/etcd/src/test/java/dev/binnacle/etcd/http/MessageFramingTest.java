@@ -89,7 +89,9 @@ class MessageFramingTest {
         send(3, 2, 20_000);
 
         channel.flush();
-        assertThat(writes).extracting(Write::sizeBytes).containsExactly(20_000, 20_000, 20_000, FIRST_WINDOW_BYTES - 60_000);
+        assertThat(writes)
+                .extracting(Write::sizeBytes)
+                .containsExactly(20_000, 20_000, 20_000, FIRST_WINDOW_BYTES - 60_000);
         windows.incrementWindowSize(connection.connectionStream(), FIRST_WINDOW_BYTES);
         channel.flush();
 

@@ -39,11 +39,14 @@ class UnusedStreamsTest {
                 new ServerLimits(1 << 20, 128, streamsPerConnectionMax, 2, heapMiB << 20), StoreConfig.DEFAULT);
         var watching = halfClosed(server, true);
 
-        List<SteppedCall<WatchRequest, WatchResponse>> unused =
-                Stream.generate(() -> halfClosed(server, false)).limit(keptCount + 2L).toList();
+        List<SteppedCall<WatchRequest, WatchResponse>> unused = Stream.generate(() -> halfClosed(server, false))
+                .limit(keptCount + 2L)
+                .toList();
 
         assertThat(unused.subList(0, 2)).extracting(SteppedCall::outcome).containsOnly("OK");
-        assertThat(unused.subList(2, unused.size())).extracting(SteppedCall::outcome).containsOnly("open");
+        assertThat(unused.subList(2, unused.size()))
+                .extracting(SteppedCall::outcome)
+                .containsOnly("open");
         assertThat(watching.outcome()).isEqualTo("open");
     }
 
@@ -51,7 +54,8 @@ class UnusedStreamsTest {
     void they_take_no_memory_that_streams_with_watches_need() {
         int streamCount = 256;
         var server = new SteppedServer(
-                TestServer.limitsWith(Share.WATCHES, (long) streamCount * OpenWatches.STREAM_BYTES), StoreConfig.DEFAULT);
+                TestServer.limitsWith(Share.WATCHES, (long) streamCount * OpenWatches.STREAM_BYTES),
+                StoreConfig.DEFAULT);
         var unused = halfClosed(server, false);
         assertThat(unused.outcome()).isEqualTo("open");
 

@@ -1,6 +1,5 @@
 package dev.binnacle.simulation.conformance;
 
-import java.util.function.UnaryOperator;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import dev.binnacle.etcd.api.CompactionRequest;
@@ -34,6 +33,7 @@ import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -130,7 +130,8 @@ final class RealServer implements AutoCloseable {
         if (response.getCreated()) {
             call.hasStartById.put(response.getWatchId(), call.startRevisions.remove() > 0);
         }
-        // Until a watch has read the history, etcd names the store's revision, and Binnacle the one that it has reached.
+        // Until a watch has read the history, etcd names the store's revision, and Binnacle the one that it has
+        // reached.
         boolean mayDiffer = call.hasStartById.getOrDefault(response.getWatchId(), false)
                 && (response.getCreated() ? !etcdRelease.isEmpty() : response.getCompactRevision() == 0);
         UnaryOperator<Message> compared = mayDiffer ? EtcdDeviations::withoutRevision : UnaryOperator.identity();
@@ -138,7 +139,10 @@ final class RealServer implements AutoCloseable {
             while (call.itemsOf(response.getWatchId()).isEmpty()) {
                 call.addItems(call.take(response));
             }
-            requireEqual(compared.apply(expected), compared.apply(call.itemsOf(response.getWatchId()).remove()), "watch " + response.getWatchId());
+            requireEqual(
+                    compared.apply(expected),
+                    compared.apply(call.itemsOf(response.getWatchId()).remove()),
+                    "watch " + response.getWatchId());
         }
         if (response.getCompactRevision() != 0) {
             // etcd keeps the id of a compacted watch until the client cancels it, and answers that request.

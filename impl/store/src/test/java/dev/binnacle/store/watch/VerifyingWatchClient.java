@@ -108,9 +108,7 @@ final class VerifyingWatchClient implements WatchSink {
         return Objects.requireNonNull(watches.get(watchId), "every response belongs to a created watch");
     }
 
-    /**
-     * The response must contain exactly the matching events from the position of the watch through the revision in its header.
-     */
+    /** The response must have exactly the matching events from the position of the watch through its header. */
     private void checkEvents(WatchPosition watch, WatchResponse.Events response) {
         assertThat(response.events()).isNotEmpty();
         long last =
