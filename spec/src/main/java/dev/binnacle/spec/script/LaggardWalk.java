@@ -18,6 +18,7 @@ final class LaggardWalk {
     private static final List<Integer> VOTER_COUNTS = List.of(3, 3, 3, 3, 3, 3, 4, 5);
     private static final int CAMPAIGN_COUNT_MAX = 4;
     private static final int PLAIN_STEP_COUNT_MAX = 12;
+    private static final int LAST_EPISODE_STEP_COUNT = 70;
 
     private final Trial trial;
     private final DrivenCluster cluster;
@@ -25,6 +26,9 @@ final class LaggardWalk {
     private final RandomWalk plain;
     private final List<Integer> all;
     private int stepsLeft;
+
+    /** Whether the minority of this episode keeps its leader, whose entries then arrive just before its snapshot. */
+    private boolean isOnlyDelayed;
 
     // Where the writes that the minority misses in this episode begin and end.
     private int firstIdOfWrite;
@@ -59,9 +63,45 @@ final class LaggardWalk {
     }
 
     private void playEpisode() {
+        isOnlyDelayed = oneIn(3);
+        List<Integer> majority = split();
+        int leader = leaderOf(majority);
+        firstIdOfWrite = trial.nextId();
+        boolean compactsEarly = oneIn(isOnlyDelayed ? 2 : 5); // the snapshot ends within the entries under way
+        write(leader, majority, compactsEarly);
+        writtenIndex = cluster.member(leader).position().appliedIndex();
+        if (oneIn(6)) { // only the replies are missing
+            all.stream().filter(member -> !majority.contains(member)).forEach(member -> deliverMissed(leader, member));
+        }
+        if (!compactsEarly && !oneIn(4)) {
+            take(Step.of(Verb.COMPACT, leader));
+        }
+        compactSome(majority.stream().filter(member -> member != leader).toList(), 3);
+        if (oneIn(3)) {
+            write(leader, majority, false);
+        } else if (!isOnlyDelayed && oneIn(3)) {
+            exchangeAfter(Step.of(Verb.TIMEOUT, pick(majority)), majority);
+        }
+        if (stepsLeft < LAST_EPISODE_STEP_COUNT && oneIn(2)) {
+            stepsLeft = 0; // the minority returns in the recovery, where it must catch up
+            return;
+        }
+        exchangeAfter(Step.of(oneIn(2) ? Verb.PROPOSE : Verb.TIMEOUT, leaderOf(majority)), all);
+        compactSome(all, 4);
+        deliverLate();
+        if (oneIn(3)) {
+            take(Step.of(Verb.CRASH, pick(all)));
+        }
+    }
+
+    /** Returns the majority that goes on. */
+    private List<Integer> split() {
         List<Integer> majority = new ArrayList<>(all);
         int oldLeader = leaderOf(all);
-        if (oneIn(2)) { // it takes writes that no other member gets
+        boolean losesLeader = !isOnlyDelayed && random.nextInt(3) < 2;
+        if (isOnlyDelayed) {
+            exchangeAfter(Step.of(Verb.TIMEOUT, oldLeader), all);
+        } else if (losesLeader) { // it takes writes that no other member gets
             majority.remove((Integer) oldLeader);
             compactSome(List.of(oldLeader), 2);
             propose(oldLeader, random.nextInt(1, 7));
@@ -72,47 +112,26 @@ final class LaggardWalk {
                 majority.remove(position);
             }
         }
-        List<Integer> minority =
-                all.stream().filter(member -> !majority.contains(member)).toList();
-        if (oneIn(3)) {
-            raiseTerm(pick(minority));
+        if (!isOnlyDelayed && !losesLeader) {
+            raiseTerm(pick(
+                    all.stream().filter(member -> !majority.contains(member)).toList()));
         }
-        int leader = leaderOf(majority);
-        firstIdOfWrite = trial.nextId();
-        boolean compactsEarly = oneIn(3); // its snapshot then ends within the entries that are under way
-        write(leader, majority, compactsEarly);
-        writtenIndex = cluster.member(leader).position().appliedIndex();
-        if (oneIn(5)) { // only the replies are missing
-            minority.forEach(member -> deliverMissed(leader, member));
-        }
-        if (!compactsEarly && !oneIn(3)) {
-            take(Step.of(Verb.COMPACT, leader));
-        }
-        compactSome(majority, compactsEarly ? 8 : 3);
-        if (oneIn(3)) {
-            write(leader, majority, false);
-        } else if (oneIn(3)) {
-            exchangeAfter(Step.of(Verb.TIMEOUT, pick(majority)), majority);
-        }
-        exchangeAfter(Step.of(oneIn(2) ? Verb.PROPOSE : Verb.TIMEOUT, leaderOf(majority)), all);
-        compactSome(all, 4);
-        for (int left = random.nextInt(4);
-                left > 0 && !cluster.network().packets().isEmpty();
-                left--) {
-            List<Packet> packets = cluster.network().packets();
+        return majority;
+    }
+
+    private void deliverLate() {
+        List<Packet> packets = cluster.network().packets();
+        for (int left = random.nextInt(4); left > 0 && !packets.isEmpty(); left--) {
             List<Packet> snapshots =
                     packets.stream().filter(LaggardWalk::isSnapshot).toList();
             Packet late = pick(snapshots.isEmpty() || oneIn(2) ? packets : snapshots);
             exchangeAfter(cluster.network().stepFor(Verb.DELIVER, late), all);
         }
-        if (oneIn(3)) {
-            take(Step.of(Verb.CRASH, pick(all)));
-        }
     }
 
     /** The member wins pre-votes, but its requests for real votes stay under way. */
     private void raiseTerm(int member) {
-        for (int left = random.nextInt(1, 4); left > 0; left--) {
+        for (int left = random.nextInt(1, 5); left > 0; left--) {
             int firstId = trial.nextId();
             take(Step.of(Verb.TIMEOUT, member));
             exchange(firstId, packet -> packet.kind().startsWith("pre-vote"));
@@ -184,7 +203,7 @@ final class LaggardWalk {
     /** The entries that it replaces may arrive just before it. Returns false if it, or a copy, stays under way. */
     private boolean deliverSnapshot(Packet snapshot) {
         ScriptedNetwork network = cluster.network();
-        if (oneIn(2)) {
+        if (isOnlyDelayed) {
             deliverMissed(snapshot.from(), snapshot.to());
         }
         if (oneIn(8)) {

@@ -24,10 +24,10 @@ final class Recovery {
     private static final int ROUND_COUNT_MIN = 150;
 
     private static final int ROUNDS_PER_ENTRY = 4;
-    private static final int DELIVERIES_PER_EXCHANGE_MAX = 1_000;
+    private static final int DELIVERIES_PER_EXCHANGE_MAX = 500;
 
     /** Timers fire between these exchanges, and may end them. */
-    private static final int UNENDED_EXCHANGE_COUNT_MAX = 5;
+    private static final int UNENDED_EXCHANGE_COUNT_MAX = 12;
 
     /** Not every heartbeat timer concerns every follower, so the patience doubles with each new leader. */
     private static final int SILENT_ROUND_COUNT_MAX = 32;
@@ -40,6 +40,7 @@ final class Recovery {
     private final List<DrivenMember> group;
     private final RecoveryGoal goal;
     private final int firstMoveId;
+    private final int deliveryCountMax; // lower if a storm need only be recognized
     private final Rounds rounds = new Rounds();
     private final Rounds deliveries = new Rounds();
 
@@ -50,6 +51,7 @@ final class Recovery {
     private int patience = 1;
     private long termOfLeader = -1;
     private int unendedExchangeCount;
+    private int deliveriesSinceOther;
     private int idleRoundCount;
     private long sumOfIndexes;
 
@@ -59,6 +61,7 @@ final class Recovery {
         this.group = group;
         this.goal = new RecoveryGoal(trial, group);
         this.firstMoveId = trial.nextId();
+        this.deliveryCountMax = DELIVERIES_PER_EXCHANGE_MAX / (trial.expects(Stall.Symptom.STORM) ? 5 : 1);
     }
 
     /** Takes the step {@code recover}: first for the majority that it names, if any, and then for all members. */
@@ -112,33 +115,49 @@ final class Recovery {
             int firstMove = trial.moves().size();
             if (playRound() || hasEnded()) {
                 return Optional.empty();
-            } else if (unendedExchangeCount >= (trial.expects(Stall.Symptom.STORM) ? 1 : UNENDED_EXCHANGE_COUNT_MAX)) {
-                return Optional.of(storm());
             }
             rounds.add(shapeFrom(firstMove), cluster.recorder().events().size());
-            if (isIdle()) {
-                Stall early = goal.stall(leader(), "after " + round + " rounds", Optional.empty());
+            countIdleRound();
+            boolean isBusy = oldestPacket().isPresent();
+            if (unendedExchangeCount >= UNENDED_EXCHANGE_COUNT_MAX) {
+                return Optional.of(isBusy && 2 * idleRoundCount >= unendedExchangeCount ? loopOrStorm() : storm());
+            } else if (idleRoundCount == (isBusy ? 1 : IDLE_ROUND_COUNT)) {
+                Stall early = isBusy ? loopOrStorm() : stall();
                 if (trial.expects(early.symptom())) {
                     return Optional.of(early);
                 }
             }
         }
-        if (oldestPacket().isPresent()) {
-            return Optional.of(storm());
-        }
-        String extent = "after " + roundCount + " rounds of timers without faults among " + names();
-        return Optional.of(goal.stall(leader(), extent, rounds.repetition()));
+        return Optional.of(oldestPacket().isPresent() ? storm() : stall());
     }
 
-    /** Whether this round is the last of a few in which no log has grown and nothing was committed. */
-    private boolean isIdle() {
+    private Stall stall() {
+        String extent = "after " + rounds.count() + " rounds of timers without faults among " + names();
+        return goal.stall(leader(), extent, rounds.repetition());
+    }
+
+    /**
+     * Requests and replies of Raft that go in a circle, while all hear the leader and its write stays away, are a
+     * stall. Other messages that have not ended may do work that the check cannot see.
+     */
+    private Stall loopOrStorm() {
+        Optional<Stall.Repetition> loop = deliveries.repetition();
+        return loop.isPresent()
+                        && group.stream().allMatch(member -> round - heardIn[member.number()] <= 1)
+                        && 2 * deliveriesSinceOther > deliveryCountMax
+                        && leader().filter(goal::lacksWrite).isPresent()
+                ? goal.stall(leader(), "after thousands of messages without faults among " + names(), loop)
+                : storm();
+    }
+
+    /** In an idle round, no log grows and nothing is committed. */
+    private void countIdleRound() {
         long sum = group.stream()
                 .map(DrivenMember::position)
                 .mapToLong(at -> at.lastIndex() + at.commitIndex())
                 .sum();
         idleRoundCount = sum == sumOfIndexes ? idleRoundCount + 1 : 0;
         sumOfIndexes = sum;
-        return idleRoundCount == IDLE_ROUND_COUNT && oldestPacket().isEmpty();
     }
 
     private Stall storm() {
@@ -163,7 +182,8 @@ final class Recovery {
     /** Returns whether the goal is reached, and no message is left. */
     private boolean playRound() {
         leader().ifPresent(goal::ask);
-        if (exchange() && isReached()) {
+        boolean isQuiet = exchange();
+        if (isQuiet && isReached()) {
             return true;
         }
         for (DrivenMember member : group) {
@@ -172,13 +192,12 @@ final class Recovery {
                 trial.tryStep(Step.of(Verb.TIMEOUT, member.number()));
             }
         }
-        if (!exchange()) {
-            return false;
-        } else if (isReached()) {
+        isQuiet = isQuiet && exchange();
+        if (isQuiet && isReached()) {
             return true;
         }
         timeOutOne();
-        return exchange() && isReached();
+        return isQuiet && exchange() && isReached();
     }
 
     private boolean isReached() {
@@ -209,7 +228,7 @@ final class Recovery {
 
     /** Returns whether the messages have ended. */
     private boolean exchange() {
-        for (int count = 0; count < DELIVERIES_PER_EXCHANGE_MAX; count++) {
+        for (int count = 0; count < deliveryCountMax; count++) {
             Packet packet = oldestPacket().orElse(null);
             if (packet == null || hasEnded()) {
                 return true;
@@ -224,6 +243,7 @@ final class Recovery {
                 heardIn[packet.to()] = round;
             }
             if (unendedExchangeCount == 0) {
+                deliveriesSinceOther = packet.kind().equals("other") ? 0 : deliveriesSinceOther + 1;
                 deliveries.add(
                         List.of(packet.from(), packet.to(), packet.kind()),
                         cluster.recorder().events().size());

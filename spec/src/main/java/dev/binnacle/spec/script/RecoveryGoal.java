@@ -131,6 +131,10 @@ final class RecoveryGoal {
                 .findFirst();
     }
 
+    boolean lacksWrite(DrivenMember leader) {
+        return laggard(leader).isPresent();
+    }
+
     boolean isReached(DrivenMember leader) {
         return laggard(leader).isEmpty()
                 && (!cluster.raft().offers(Verb.READ)

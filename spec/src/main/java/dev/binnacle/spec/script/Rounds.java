@@ -18,6 +18,10 @@ final class Rounds {
         endEvents.add(endEvent);
     }
 
+    int count() {
+        return shapes.size();
+    }
+
     /** The second time of the shortest sequence of rounds that fills the later half of all rounds. */
     Optional<Stall.Repetition> repetition() {
         for (int period = 1; period <= PERIOD_MAX; period++) {

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Removes steps from a run while it keeps failing in the same way (delta debugging). */
 final class ScriptShrinker {
@@ -37,7 +39,8 @@ final class ScriptShrinker {
         if (failing.stall().isPresent()) {
             var shrinker =
                     new ScriptShrinker(failing, false, trial -> trial.outcome().equals(failing.outcome()));
-            shrinker.expectedOutcomes = Set.of(failing.outcome());
+            shrinker.expectedOutcomes =
+                    Stream.of(Stall.Symptom.values()).map(Stall.Symptom::words).collect(Collectors.toSet());
             Trial small = shrinker.shrinkFully();
             Trial confirmed = Trial.replay(failing.cluster().raft(), small.settings(), small.moves(), false);
             if (confirmed.outcome().equals(failing.outcome())) {

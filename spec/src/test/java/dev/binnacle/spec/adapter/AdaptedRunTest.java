@@ -52,6 +52,17 @@ class AdaptedRunTest {
         assertThat(run.page().stepCount()).isLessThan(80);
     }
 
+    @Tag("full")
+    @Test
+    void requests_that_go_in_a_circle_and_keep_a_write_from_a_member_are_a_stall() {
+        ScriptRun run = run(
+                PaperRaft.Bug.REPEATS_REJECTED_REQUEST,
+                "timeout m1;settle;propose m1;settle m1 m2;clear;timeout m2;settle m1 m2;recover");
+
+        assertThat(run.isUndecided()).isFalse();
+        assertThat(String.join(" ", run.sentences())).contains("A member never catches up");
+    }
+
     @Test
     void a_minority_need_not_recover() {
         assertThat(run(PaperRaft.Bug.NONE, "recover m1").impossibleStep()).contains("no majority");

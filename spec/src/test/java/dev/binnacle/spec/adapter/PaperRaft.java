@@ -30,6 +30,7 @@ final class PaperRaft implements AdapterLines {
         NO_REPLAY,
         FOLLOWERS_NEVER_APPLY,
         NEVER_BACKS_UP,
+        REPEATS_REJECTED_REQUEST,
         ECHOES_FOR_EVER,
         ACKNOWLEDGES_BEFORE_SYNC,
         TWO_ASSERTIONS,
@@ -233,7 +234,7 @@ final class PaperRaft implements AdapterLines {
             if (!role.equals("leader") || (bug == Bug.NEVER_BACKS_UP && nextIndex < next[peer])) {
                 return;
             }
-            next[peer] = nextIndex;
+            next[peer] = bug == Bug.REPEATS_REJECTED_REQUEST ? Math.max(next[peer], nextIndex) : nextIndex;
             match[peer] = Math.max(match[peer], matchIndex);
             if (log.get(matchIndex).term() == term
                     && peers().filter(each -> match[each] >= matchIndex).count() >= servers.size() / 2) {
