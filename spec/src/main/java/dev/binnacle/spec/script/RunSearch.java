@@ -30,6 +30,8 @@ public final class RunSearch {
     private static final int FINDING_COUNT_MAX = 20;
     private static final int POSTPONED_COUNT_MAX = 4;
     private static final int SEEDS_PER_LARGE_CLUSTER = 20;
+    private static final int RUNS_PER_DETOUR = 3;
+    private static final int DETOUR_COUNT_MAX = 12;
 
     private final DrivenRaft raft;
     private final Consumer<String> progress;
@@ -89,6 +91,9 @@ public final class RunSearch {
         situations.add(steps);
         judge(trial).ifPresent(Finding::countRun);
         judgeProgress(trial);
+        if (walkCount % RUNS_PER_DETOUR == 0) {
+            walkAroundExceptions(trial, new SplittableRandom(seed).split());
+        }
         varyFindings(seed);
     }
 
@@ -157,6 +162,26 @@ public final class RunSearch {
                 .collect(Collectors.toSet());
         trial.expecting(knownStalls).tryStep(Recovery.stepFor(trial.settings(), members));
         return trial;
+    }
+
+    /** An exception ends its run, so a frequent one would hide those that need more steps. */
+    private void walkAroundExceptions(Trial first, SplittableRandom random) {
+        Trial trial = first;
+        for (int count = 0;
+                count < DETOUR_COUNT_MAX
+                        && trial.violation().filter(Outcomes::isException).isPresent();
+                count++) {
+            List<Move> moves = trial.moves();
+            Step last = moves.get(moves.size() - 1).step();
+            trial = Trial.replay(raft, trial.settings(), moves.subList(0, moves.size() - 1), false);
+            if (last.verb().namesMessage()) {
+                trial.tryStep(new Step(Step.Verb.DROP, last.members(), last.words()));
+            }
+            new RandomWalk(trial, random).walk(STEPS_PER_RUN - moves.size());
+            if (!findings.containsKey(trial.outcome())) {
+                judge(trial);
+            }
+        }
     }
 
     /** After a forbidden step, a stall is most likely its result, and not a further finding. */

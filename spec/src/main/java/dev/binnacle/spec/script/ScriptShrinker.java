@@ -20,7 +20,7 @@ final class ScriptShrinker {
     private static final int COST_OF_RECORDING = 4;
 
     /** A run that is stuck can be far longer than others, and counts as several. */
-    private static final int DELIVERIES_PER_RUN = 200;
+    private static final int DELIVERIES_PER_RUN = 20;
 
     private final Predicate<Trial> fails;
     private final boolean isRecorded;
@@ -149,7 +149,9 @@ final class ScriptShrinker {
             Trial candidate = new Trial(smallest.cluster().raft(), settings, isRecorded)
                     .expecting(expectedOutcomes)
                     .take(moves);
-            runCount += candidate.cluster().countOf(Step.Verb.DELIVER) / DELIVERIES_PER_RUN;
+            runCount += candidate.stall().isEmpty()
+                    ? 0
+                    : candidate.cluster().countOf(Step.Verb.DELIVER) / DELIVERIES_PER_RUN;
             smallest = fails.test(candidate) ? candidate : smallest;
         }
     }

@@ -22,7 +22,7 @@ class AdaptedRunTest {
             delimiter = '|',
             value = {
                 "FOLLOWERS_SKIP_FIRST_WRITE | " + TWO_WRITES + " | m2 has skipped entry 1",
-                "APPLIES_ONLY_NEWEST | timeout m1;settle;propose m1;propose m1;settle;recover | has skipped entry 1",
+                "APPLIES_ONLY_NEWEST | timeout m1;settle;propose m1;clear;propose m1;settle | has skipped entry 1",
                 "ALL_SKIP_FIRST_WRITE | " + TWO_WRITES + " | has skipped entry 1, where m1 has proposed write 1",
                 "NO_REPLAY | " + TWO_WRITES
                         + "crash m2;recover | m2 has not applied write 1 of entry 1 since its restart",

@@ -68,7 +68,6 @@ class RaftCheckTest {
         "LAST_ENTRY_NOT_STORED, Entries must be on disk",
         "ALWAYS_TRUNCATES, deletes entries only from one on that conflicts",
         "COUNTS_OLD_REPLIES, must have voted for the candidate in this term",
-        "FOLLOWERS_SKIP_FIRST_WRITE, has skipped entry",
         "ACKNOWLEDGES_BEFORE_SYNC, Entries must be on disk"
     })
     void a_bug_ends_as_a_page_with_its_rule_and_a_script_that_repeats_it(PaperRaft.Bug bug, String rule)
@@ -105,8 +104,15 @@ class RaftCheckTest {
 
     @Tag("full")
     @Test
+    void a_skipped_write_is_harm() throws IOException {
+        assertThat(check(PaperRaft.Bug.APPLIES_ONLY_NEWEST, 10).junitXml())
+                .contains("HARM: StateMachineSafety", "has skipped entry");
+    }
+
+    @Tag("full")
+    @Test
     void each_exception_is_one_finding_whatever_its_numbers() throws IOException {
-        assertThat(check(PaperRaft.Bug.TWO_ASSERTIONS, 10).junitXml())
+        assertThat(check(PaperRaft.Bug.TWO_ASSERTIONS, 20).junitXml())
                 .contains("failures=\"2\"", "term N at a leader", "term N is old");
     }
 

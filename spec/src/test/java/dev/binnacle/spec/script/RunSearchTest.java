@@ -3,6 +3,7 @@ package dev.binnacle.spec.script;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.spec.observed.RareSituations;
 import java.util.Optional;
 import java.util.Set;
@@ -49,7 +50,7 @@ class RunSearchTest {
                 },
                 line -> {});
 
-        LongStream.rangeClosed(1, 200)
+        Seeds.stream(1, 200)
                 .forEach(seed -> assertThatThrownBy(() -> search.run(seed)).isInstanceOf(AdapterException.class));
 
         assertThat(sizes).containsExactly(2, 3, 4, 5, 6, 7);
