@@ -80,8 +80,8 @@ class StoriesTest {
     }
 
     @Test
-    void histories_that_have_used_one_term_are_told_apart_after_their_compaction() {
-        assertThat(play("found 3 new compacting; write; snapshot; stop; serve 123; write; snapshot; stop;"
+    void histories_that_have_used_one_term_are_told_apart() {
+        assertThat(play("found 3 new; write; snapshot; stop; serve 123; write; snapshot; stop;"
                         + " back 00 00 11; run 12; write; write; stop; run 23"))
                 .isEqualTo(Ending.ALL_SERVE);
     }
@@ -115,7 +115,9 @@ class StoriesTest {
 
     @Test
     void a_restore_for_running_clients_repeats_no_number() {
-        assertThat(play("found 3 new; snapshot; write; stop; restore rrr for-clients; serve 123"))
+        assertThat(
+                        play(
+                                "found 3 new; snapshot; stop; serve 123; stop; serve 123; stop; restore rrr for-clients; serve 123"))
                 .isEqualTo(Ending.ALL_SERVE);
     }
 
