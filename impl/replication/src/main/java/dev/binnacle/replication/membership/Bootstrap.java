@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the cluster of a member that has none: it asks the other members until {@link FoundingRules} has decided, and
+ * Finds the cluster of a member that has none: it asks the other members until {@code FoundingRules} has decided, and
  * says why it waits. Owned by the worker of the member.
  */
 public final class Bootstrap {

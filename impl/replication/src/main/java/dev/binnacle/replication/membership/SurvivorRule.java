@@ -16,7 +16,7 @@ import java.util.Optional;
 /**
  * Decides when a member sets outdated data aside for a {@link SurvivorRestore}. All initial members must wait with the
  * same flags, so none of them serves. The others go first, and only while the survivor shows that it has data. When
- * the survivor has followed, all are empty, and {@link FoundingRules} takes over.
+ * the survivor has followed, all are empty, and {@code FoundingRules} takes over.
  */
 final class SurvivorRule {
     private final SurvivorRestore restore;

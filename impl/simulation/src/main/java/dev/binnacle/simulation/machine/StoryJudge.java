@@ -63,7 +63,7 @@ final class StoryJudge {
         period.judgesReads = false;
     }
 
-    /** Until the next restore; see {@link Exemption}. */
+    /** Until the next restore, for a story that the manual excepts. */
     void suspend() {
         period.judgesWrites = false;
         period.judgesReads = false;

@@ -71,7 +71,7 @@ final class StoryProcedures {
         machine.wipe(Machine.Loss.DATA_DIR, 0);
     }
 
-    /** @param choices for each member r, e or -, as {@link Story.Verb#RESTORE} has them */
+    /** @param choices for each member r, e or -, as the step restore has them */
     void restore(String choices, boolean isForClients) {
         MemoryBackend backup = snapshotOf(cluster.machine(1), '0').database().contents();
         for (Machine machine : cluster.machines) {
