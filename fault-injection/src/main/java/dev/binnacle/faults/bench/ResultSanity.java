@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Checks that the measurements are conclusive: requests succeeded, at most 1 % of them failed, and most rounds of each case ran without many page faults. */
+/**
+ * Checks that the measurements are conclusive: requests succeeded, at most 1 % of them failed, and most rounds of each
+ * case ran without many page faults.
+ */
 final class ResultSanity {
     private static final double ERRORS_SHARE_MAX = 0.01;
 

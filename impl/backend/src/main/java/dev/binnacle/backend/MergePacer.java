@@ -5,8 +5,8 @@ import java.util.function.Supplier;
 
 /**
  * Lets RocksDB's merges read their input only as quickly as their {@link MergeDeadline} needs, which limits their
- * processor time and their writes. Reads of clients are exempt. A merge waits for the limiter without a lock, whereas a thread of low priority could be left
- * waiting while it has one that a request needs. Thread-safe.
+ * processor time and their writes. Reads of clients are exempt. A merge waits for the limiter without a lock,
+ * whereas a thread of low priority could be left waiting while it has one that a request needs. Thread-safe.
  */
 final class MergePacer {
     /** More than one thread can merge. What the limiter has granted stays usable, so this is not larger. */
