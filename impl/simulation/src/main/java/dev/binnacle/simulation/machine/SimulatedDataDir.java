@@ -204,10 +204,10 @@ final class SimulatedDataDir {
         isRestored = false;
     }
 
-    /** Whether there is a database with members, which the log continues. */
+    /** Whether there is data, and the log continues the database. That may be empty after a crash. */
     boolean isWhole() {
-        return database.contents().appliedIndex()
-                >= Math.max(1, log.confirmed().base().index());
+        long appliedIndex = database.contents().appliedIndex();
+        return appliedIndex >= log.confirmed().base().index() && (appliedIndex > 0 || hasFirstEntries());
     }
 
     /** A copy of the database to which all entries of the log are applied, as a rescue does it. */

@@ -101,7 +101,7 @@ final class StoryProcedures {
         }
         setRescueFlag(true);
         if (cluster.running().isEmpty()) {
-            judge.onRestore(SimulatedRestore.keysOf(survivor.dataDir().databaseContents()));
+            judge.onRestore(SimulatedRestore.keysOf(survivor.dataDir().withWholeLog()));
             judge.requireNewNumbers();
         }
     }
