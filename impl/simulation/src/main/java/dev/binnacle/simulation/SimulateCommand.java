@@ -7,6 +7,7 @@ import dev.binnacle.simulation.explore.Explorer;
 import dev.binnacle.simulation.scenario.ScenarioFormat;
 import dev.binnacle.simulation.scenario.SimulationScenario;
 import dev.binnacle.simulation.story.Story;
+import dev.binnacle.spec.adapter.AcceptedRules;
 import dev.binnacle.spec.adapter.CheckReport;
 import dev.binnacle.spec.adapter.RaftCheck;
 import dev.binnacle.spec.page.RunPage;
@@ -17,6 +18,7 @@ import dev.binnacle.spec.trace.SavedText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -117,6 +119,13 @@ public final class SimulateCommand extends Subcommand {
             })
     private @Nullable String raftCommand;
 
+    @Option(
+            names = "--accept",
+            paramLabel = "<rule>",
+            split = ",",
+            description = "With --raft: a rule that may be broken without harm.")
+    private List<String> acceptedRules = new ArrayList<>();
+
     @Option(names = "--junit", paramLabel = "<file>", description = "With --raft: write the verdicts as JUnit XML.")
     private @Nullable Path junitFile;
 
@@ -133,8 +142,8 @@ public final class SimulateCommand extends Subcommand {
         try {
             if (raftCommand != null) {
                 return checkRaft(raftCommand);
-            } else if (junitFile != null) {
-                throw usageError("--junit needs --raft");
+            } else if (junitFile != null || !acceptedRules.isEmpty()) {
+                throw usageError((junitFile != null ? "--junit" : "--accept") + " needs --raft");
             } else if (explorationBounds != null) {
                 return explore(explorationBounds);
             } else if (scriptName != null) {
@@ -155,6 +164,11 @@ public final class SimulateCommand extends Subcommand {
         }
         var check = new RaftCheck(
                 command, pageFileFor(scriptName == null ? "raft" : scriptName), pageFile != null, out()::println);
+        try {
+            check.accept(AcceptedRules.of(acceptedRules));
+        } catch (IllegalArgumentException e) {
+            throw usageError("--accept: " + e.getMessage());
+        }
         long startMs = System.currentTimeMillis();
         CheckReport report = scriptName != null
                 ? check.ofScript(scriptName, scriptOf(scriptName))
