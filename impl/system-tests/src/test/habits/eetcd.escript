@@ -39,7 +39,7 @@ run(Test, Endpoint) ->
 
 open() ->
     Connection = make_ref(),
-    {ok, _} = eetcd:open(Connection, [get(endpoint)]),
+    {ok, _} = eetcd:open(Connection, [get(endpoint)], [{connect_timeout, ?PATIENCE_MS}], tcp, []),
     Connection.
 
 request(C, Fields) -> maps:merge(eetcd:new(C), Fields).
@@ -128,11 +128,11 @@ a_compacted_watch_is_cancelled(C, Key) ->
 
 %% A lease of a longer time that nobody renews is the clock.
 a_kept_lease_outlasts_its_time_until_it_is_revoked(C, Key) ->
-    Lease = grant(C, 6),
+    Lease = grant(C, 12),
     {ok, _} = eetcd_lease:keep_alive(C, Lease),
-    {ok, _} = eetcd_kv:put(request(C, #{key => Key, lease => grant(C, 8)})),
+    {ok, _} = eetcd_kv:put(request(C, #{key => Key, lease => grant(C, 14)})),
     {ok, _, #{events := [#{type := 'DELETE'}]}} = response(watch(C, #{key => Key})),
-    {ok, #{'TTL' := 6}} = eetcd_lease:keep_alive_once(C, Lease),
+    {ok, #{'TTL' := 12}} = eetcd_lease:keep_alive_once(C, Lease),
     {ok, _} = eetcd_lease:revoke(C, Lease),
     receive #{event := 'KeepAliveHalted', lease_id := Lease} -> ok after ?PATIENCE_MS -> error(silent) end.
 

@@ -4,6 +4,7 @@ import dev.binnacle.etcd.api.LeaseKeepAliveRequest;
 import dev.binnacle.etcd.api.LeaseKeepAliveResponse;
 import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.etcd.token.Credentials;
+import dev.binnacle.store.auth.Login;
 import io.grpc.Status;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -26,6 +27,7 @@ final class KeepAliveStream implements StreamingCall.RequestListener<LeaseKeepAl
     private final Renewer renewer;
     private final int pendingCountMax;
     private final Queue<Renewal> pending = new ArrayDeque<>();
+    private @Nullable Login firstLogin; // of a token
     private boolean isNextRequested = true;
     private boolean isHalfClosed;
 
@@ -40,8 +42,13 @@ final class KeepAliveStream implements StreamingCall.RequestListener<LeaseKeepAl
         isNextRequested = false;
         Renewal renewal = new Renewal();
         pending.add(renewal);
-        stream.authenticate((caller, error) -> {
+        Credentials shown = stream.credentials();
+        stream.authenticate(firstLogin == null ? shown : shown.continuing(firstLogin), (caller, error) -> {
             if (error == null) {
+                if (firstLogin == null && caller.hasToken()) {
+                    Login login = caller.login();
+                    firstLogin = login.passwordId().isEmpty() ? null : login;
+                }
                 renewer.renew(request.getID(), caller, renewal);
             } else {
                 renewal.fail(error);

@@ -111,7 +111,10 @@ public final class StreamingCall<R> {
      * authentication is disabled, unless a token suggests that this member is behind.
      */
     public void authenticate(AuthenticationCallback callback) {
-        Credentials caller = credentials();
+        authenticate(credentials(), callback);
+    }
+
+    public void authenticate(Credentials caller, AuthenticationCallback callback) {
         if (caller.hasToken() || authenticator.isRequired(serverCall.getMethodDescriptor())) {
             authenticator.admit(
                     serverCall.getMethodDescriptor(),

@@ -22,6 +22,7 @@ public final class Credentials {
     private final TokenProvider tokens;
     private final @Nullable String token;
     private final String commonName;
+    private final @Nullable Login earlier;
     private volatile @Nullable Judgement last; // saves checking a signature twice
 
     private record Judgement(AuthState rules, VerifiedIdentity identity) {}
@@ -34,9 +35,19 @@ public final class Credentials {
 
     /** @param commonName of the client certificate, or empty; it counts only without a token */
     public Credentials(TokenProvider tokens, @Nullable String token, String commonName) {
+        this(tokens, token, commonName, null);
+    }
+
+    private Credentials(TokenProvider tokens, @Nullable String token, String commonName, @Nullable Login earlier) {
+        this.earlier = earlier;
         this.tokens = tokens;
         this.token = token;
         this.commonName = commonName;
+    }
+
+    /** For a further request of a stream that this token has opened. Setting the same password does not end that. */
+    public Credentials continuing(Login login) {
+        return new Credentials(tokens, token, commonName, login);
     }
 
     public boolean hasToken() {
@@ -51,6 +62,9 @@ public final class Credentials {
         }
         VerifiedIdentity identity =
                 token == null ? identityOfCertificate(rules) : tokens.authenticate(token, rules, view.appliedIndex());
+        if (earlier != null && earlier.hasEndedIn(rules) && rules.hasPassword(earlier.user(), earlier.passwordId())) {
+            identity = VerifiedIdentity.of(new Principal(earlier.user(), rules.revision()));
+        }
         last = new Judgement(rules, identity);
         return identity;
     }

@@ -9,6 +9,8 @@ import dev.binnacle.etcd.api.AuthGrpc;
 import dev.binnacle.etcd.api.AuthUserAddRequest;
 import dev.binnacle.etcd.api.AuthUserChangePasswordRequest;
 import dev.binnacle.etcd.api.AuthenticateRequest;
+import dev.binnacle.etcd.api.LeaseGrpc;
+import dev.binnacle.etcd.api.LeaseKeepAliveRequest;
 import dev.binnacle.etcd.api.LockGrpc;
 import dev.binnacle.etcd.api.LockRequest;
 import dev.binnacle.etcd.api.WatchCreateRequest;
@@ -21,9 +23,11 @@ import dev.binnacle.etcd.token.SigningKey;
 import dev.binnacle.etcd.token.TokenProvider;
 import dev.binnacle.store.Permission;
 import dev.binnacle.store.command.AuthCommand;
+import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.StoreConfig;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -102,6 +106,22 @@ class ProvisioningTest {
         var later = watch();
         setPassword("secret");
         assertThat(getsNextEvent(later)).isTrue();
+    }
+
+    @Test
+    void an_open_stream_renews_a_lease_until_the_password_is_another_one() {
+        server.apply(new Command.LeaseGrant(7, 60));
+        var renewal = LeaseKeepAliveRequest.newBuilder().setID(7).build();
+        var renewals = server.open(LeaseGrpc.getLeaseKeepAliveMethod());
+        renewals.send(renewal);
+
+        for (String password : List.of("secret", "secret", "another")) {
+            setPassword(password);
+            renewals.send(renewal);
+        }
+
+        assertThat(renewals.responses()).hasSize(3).allMatch(response -> response.getTTL() == 60);
+        assertThat(renewals.outcome()).endsWith("revision of auth store is old");
     }
 
     @Test
