@@ -12,8 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks for short runs in which a Raft is unsafe or stuck. It plays the shipped scripts, and then random runs. A step
@@ -33,11 +35,15 @@ public final class RunSearch {
     private static final int RUNS_PER_DETOUR = 3;
     private static final int DETOUR_COUNT_MAX = 12;
 
+    /** @param followed another thread owns the trial until this is complete */
+    private record Played(long seed, Trial trial, CompletableFuture<?> followed) {}
+
     private final DrivenRaft raft;
     private final Consumer<String> progress;
     private final Map<String, Finding> findings = new LinkedHashMap<>();
     private final RunCounts counts = new RunCounts();
     private final RareSituations situations = new RareSituations();
+    private @Nullable Played played;
     private long walkCount;
     private long variationCount;
 
@@ -80,9 +86,25 @@ public final class RunSearch {
         }
     }
 
-    /** Judges the random run of this seed, and one more if a forbidden step has shown no harm yet. */
+    /**
+     * Plays the random run of this seed. The model follows it on another thread while the next one plays, so it is
+     * judged only in the next call, or in {@link #finish}.
+     */
     public void run(long seed) {
         Trial trial = walkAndRecover(seed, true);
+        judgePlayed();
+        played = new Played(seed, trial, CompletableFuture.supplyAsync(trial::forbiddenStep));
+    }
+
+    /** Plays one more run if a forbidden step has shown no harm yet. */
+    private void judgePlayed() {
+        if (played == null) {
+            return;
+        }
+        long seed = played.seed();
+        Trial trial = played.trial();
+        played.followed().join();
+        played = null;
         if (walkCount++ % RUNS_PER_REPETITION == 0) {
             trial.repeated();
         }
@@ -99,6 +121,7 @@ public final class RunSearch {
 
     /** After the last run. A forbidden step that came late gets as many further runs as an early one. */
     public void finish() {
+        judgePlayed();
         for (long left = Math.min(walkCount - variationCount, RUN_COUNT); left > 0; left--) {
             varyFindings(-left);
         }

@@ -32,6 +32,7 @@ class RunSearchTest {
         var search = new RunSearch(DrivenRaft.CORE, line -> {});
 
         LongStream.rangeClosed(1, 60).forEach(search::run);
+        search.finish();
 
         assertNoFailure(search.findings().stream().findFirst().map(Finding::shortestRun));
         assertThat(RareSituations.Situation.values())
