@@ -26,11 +26,11 @@ record WireCase(
         int itemCount,
         boolean closesItsSide,
         List<WireCase> meanwhile) {
-    static WireCase of(String rpc, String name, String... requests) {
-        return of(rpc, name, List.of(requests));
+    static WireCase to(String rpc, String name, String... requests) {
+        return to(rpc, name, List.of(requests));
     }
 
-    static WireCase of(String rpc, String name, List<String> requests) {
+    static WireCase to(String rpc, String name, List<String> requests) {
         return new WireCase(rpc, name, requests, Integer.MAX_VALUE, true, List.of());
     }
 

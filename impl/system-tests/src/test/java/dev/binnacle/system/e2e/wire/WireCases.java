@@ -1,6 +1,6 @@
 package dev.binnacle.system.e2e.wire;
 
-import static dev.binnacle.system.e2e.wire.WireCase.of;
+import static dev.binnacle.system.e2e.wire.WireCase.to;
 
 import java.util.Collections;
 import java.util.List;
@@ -25,31 +25,31 @@ final class WireCases {
 
     private static List<WireCase> keys() {
         return List.of(
-                of("KV/Put", "small", "{'key':<a>,'value':<1>}"),
-                of("KV/Put", "100 KB", "{'key':<b>,'value':<100000 bytes>}"),
-                of("KV/Put", "previous value of 100 KB", "{'key':<b>,'value':<1000000 bytes>,'prev_kv':true}"),
-                of("KV/Put", "3 KB", "{'key':<c>,'value':<3000 bytes>}"),
-                of("KV/Put", "without a key", "{}"),
-                of("KV/Put", "too large", "{'key':<a>,'value':<1600000 bytes>}"),
-                of("KV/Put", "above the limit of messages", "{'key':<a>,'value':<2200000 bytes>}"),
-                of("KV/Range", "small", "{'key':<a>}"),
-                of("KV/Range", "of the past", "{'key':<a>,'revision':2}"),
-                of("KV/Range", "3 KB", "{'key':<c>}"),
-                of("KV/Range", "100 KB", "{'key':<b>,'revision':3}"),
-                of("KV/Range", "1 MB", "{'key':<a>,'range_end':<z>}"),
-                of("KV/Range", "of the future", "{'key':<a>,'revision':1000}"),
-                of("KV/RangeStream", "small", "{'key':<a>}"),
-                of("KV/RangeStream", "1 MB", "{'key':<a>,'range_end':<z>}"),
-                of("KV/RangeStream", "of the future", "{'key':<a>,'revision':1000}"),
-                of("KV/Txn", "many puts", putsOf("m", 100, 10)),
-                of("KV/Range", "many keys", "{'key':<m>,'range_end':<n>}"),
-                of("KV/RangeStream", "many keys", "{'key':<m>,'range_end':<n>}"),
-                of("KV/Txn", "1 MB", "{'success':[{'request_range':{'key':<b>}}]}"),
-                of("KV/DeleteRange", "small", "{'key':<m>,'range_end':<n>}"),
-                of("KV/DeleteRange", "1 MB", "{'key':<b>,'prev_kv':true}"),
-                of("KV/Compact", "small", "{'revision':$R-0,'physical':true}"),
-                of("KV/Unknown", "method", "{}"),
-                of("Unknown/Unknown", "service", "{}"));
+                to("KV/Put", "small", "{'key':<a>,'value':<1>}"),
+                to("KV/Put", "100 KB", "{'key':<b>,'value':<100000 bytes>}"),
+                to("KV/Put", "previous value of 100 KB", "{'key':<b>,'value':<1000000 bytes>,'prev_kv':true}"),
+                to("KV/Put", "3 KB", "{'key':<c>,'value':<3000 bytes>}"),
+                to("KV/Put", "without a key", "{}"),
+                to("KV/Put", "too large", "{'key':<a>,'value':<1600000 bytes>}"),
+                to("KV/Put", "above the limit of messages", "{'key':<a>,'value':<2200000 bytes>}"),
+                to("KV/Range", "small", "{'key':<a>}"),
+                to("KV/Range", "of the past", "{'key':<a>,'revision':2}"),
+                to("KV/Range", "3 KB", "{'key':<c>}"),
+                to("KV/Range", "100 KB", "{'key':<b>,'revision':3}"),
+                to("KV/Range", "1 MB", "{'key':<a>,'range_end':<z>}"),
+                to("KV/Range", "of the future", "{'key':<a>,'revision':1000}"),
+                to("KV/RangeStream", "small", "{'key':<a>}"),
+                to("KV/RangeStream", "1 MB", "{'key':<a>,'range_end':<z>}"),
+                to("KV/RangeStream", "of the future", "{'key':<a>,'revision':1000}"),
+                to("KV/Txn", "many puts", putsOf("m", 100, 10)),
+                to("KV/Range", "many keys", "{'key':<m>,'range_end':<n>}"),
+                to("KV/RangeStream", "many keys", "{'key':<m>,'range_end':<n>}"),
+                to("KV/Txn", "1 MB", "{'success':[{'request_range':{'key':<b>}}]}"),
+                to("KV/DeleteRange", "small", "{'key':<m>,'range_end':<n>}"),
+                to("KV/DeleteRange", "1 MB", "{'key':<b>,'prev_kv':true}"),
+                to("KV/Compact", "small", "{'revision':$R-0,'physical':true}"),
+                to("KV/Unknown", "method", "{}"),
+                to("Unknown/Unknown", "service", "{}"));
     }
 
     private static String putsOf(String prefix, int count, int valueBytes) {
@@ -61,7 +61,7 @@ final class WireCases {
 
     private static List<WireCase> puts(String key, int count, int valueBytes) {
         return IntStream.range(0, count)
-                .mapToObj(i -> of("KV/Put", SETUP, "{'key':<" + key + i + ">,'value':<" + valueBytes + " bytes>}"))
+                .mapToObj(i -> to("KV/Put", SETUP, "{'key':<" + key + i + ">,'value':<" + valueBytes + " bytes>}"))
                 .toList();
     }
 
@@ -70,7 +70,7 @@ final class WireCases {
     }
 
     private static WireCase watch(String name, int itemCount, String... requests) {
-        return of("Watch/Watch", name, requests).staysOpenAfter(itemCount);
+        return to("Watch/Watch", name, requests).staysOpenAfter(itemCount);
     }
 
     private static List<WireCase> liveWatches() {
@@ -83,7 +83,7 @@ final class WireCases {
                 watch("3 KB", 2, ofW).during(puts("w", 1, 3_000)),
                 watch("1 MB", 2, ofW).during(puts("w", 1, 1_000_000)),
                 watch("many revisions", 21, ofW).during(puts("w", 20, 10)),
-                of("Watch/Watch", "many watches", Collections.nCopies(20, ofW)).staysOpenAfter(20),
+                to("Watch/Watch", "many watches", Collections.nCopies(20, ofW)).staysOpenAfter(20),
                 watch("from the next revision", 2, create("'key':<w0>,'start_revision':$R+1"))
                         .during(puts("w", 1, 10)),
                 watch("from the future", 1, create("'key':<w0>,'start_revision':$R+100")),
@@ -93,10 +93,10 @@ final class WireCases {
                 watch("refused", 1, create("'key':<x>,'range_end':<w>")),
                 watch("refused in the past", 1, create("'key':<x>,'range_end':<w>,'start_revision':$R-3")),
                 watch("compacted", 2, create("'key':<a>,'start_revision':2")),
-                of("KV/Put", SETUP, "{'key':<f0>,'value':<1400000 bytes>}"),
-                of("KV/Put", SETUP, "{'key':<f1>,'value':<1400000 bytes>}"),
+                to("KV/Put", SETUP, "{'key':<f0>,'value':<1400000 bytes>}"),
+                to("KV/Put", SETUP, "{'key':<f1>,'value':<1400000 bytes>}"),
                 watch("fragments", 3, create("'key':<f>,'range_end':<g>,'prev_kv':true,'fragment':true"))
-                        .during(List.of(of("KV/DeleteRange", SETUP, "{'key':<f>,'range_end':<g>}"))));
+                        .during(List.of(to("KV/DeleteRange", SETUP, "{'key':<f>,'range_end':<g>}"))));
     }
 
     private static List<WireCase> pastWatches() {
@@ -109,96 +109,96 @@ final class WireCases {
                         List.of(watch("long history", 1_101, create(ALL_OF_H + ",'start_revision':$R-1099"))),
                         puts("v", 7, 1_400_000),
                         List.of(watch("10 MB", 8, create("'key':<v>,'range_end':<w>,'prev_kv':true"))
-                                .during(List.of(of("KV/DeleteRange", SETUP, "{'key':<v>,'range_end':<w>}")))))
+                                .during(List.of(to("KV/DeleteRange", SETUP, "{'key':<v>,'range_end':<w>}")))))
                 .flatMap(List::stream)
                 .toList();
     }
 
     private static List<WireCase> leases() {
         return List.of(
-                of("Lease/LeaseGrant", "small", "{'ID':7,'TTL':1000}"),
-                of("Lease/LeaseGrant", "of a taken id", "{'ID':7,'TTL':1000}"),
-                of("Lease/LeaseKeepAlive", "small", "{'ID':7}"),
-                of("Lease/LeaseKeepAlive", "of no lease", "{'ID':9}"),
-                of("Lease/LeaseKeepAlive", "many", Collections.nCopies(50, "{'ID':7}")),
-                of("Lease/LeaseKeepAlive", "without a request"),
-                of("Lease/LeaseKeepAlive", "with an open side", "{'ID':7}")
+                to("Lease/LeaseGrant", "small", "{'ID':7,'TTL':1000}"),
+                to("Lease/LeaseGrant", "of a taken id", "{'ID':7,'TTL':1000}"),
+                to("Lease/LeaseKeepAlive", "small", "{'ID':7}"),
+                to("Lease/LeaseKeepAlive", "of no lease", "{'ID':9}"),
+                to("Lease/LeaseKeepAlive", "many", Collections.nCopies(50, "{'ID':7}")),
+                to("Lease/LeaseKeepAlive", "without a request"),
+                to("Lease/LeaseKeepAlive", "with an open side", "{'ID':7}")
                         .keepingItsSideOpen()
                         .staysOpenAfter(1),
-                of("Lease/LeaseKeepAlive", "before a request")
+                to("Lease/LeaseKeepAlive", "before a request")
                         .keepingItsSideOpen()
                         .staysOpenAfter(0),
-                of("Lease/LeaseTimeToLive", "small", "{'ID':7,'keys':true}"),
-                of("Lease/LeaseTimeToLive", "of no lease", "{'ID':9}"),
-                of("Lease/LeaseLeases", "small", "{}"),
-                of("Lease/LeaseGrant", SETUP, "{'ID':8,'TTL':1000}"),
-                of("Lease/LeaseRevoke", "small", "{'ID':8}"));
+                to("Lease/LeaseTimeToLive", "small", "{'ID':7,'keys':true}"),
+                to("Lease/LeaseTimeToLive", "of no lease", "{'ID':9}"),
+                to("Lease/LeaseLeases", "small", "{}"),
+                to("Lease/LeaseGrant", SETUP, "{'ID':8,'TTL':1000}"),
+                to("Lease/LeaseRevoke", "small", "{'ID':8}"));
     }
 
     private static List<WireCase> concurrency() {
-        WireCase proclaim = of("Election/Proclaim", "small", "{'leader':$LEADER,'value':<2>}");
+        WireCase proclaim = to("Election/Proclaim", "small", "{'leader':$LEADER,'value':<2>}");
         return List.of(
-                of("Lock/Lock", "small", "{'name':<l>,'lease':7}"),
-                of("Lock/Unlock", "small", "{'key':<l/7>}"),
-                of("Election/Leader", "of no election", "{'name':<e>}"),
-                of("Election/Campaign", "without a lease", "{'name':<e>,'lease':9}"),
-                of("Election/Campaign", "small", "{'name':<e>,'lease':7,'value':<1>}"),
+                to("Lock/Lock", "small", "{'name':<l>,'lease':7}"),
+                to("Lock/Unlock", "small", "{'key':<l/7>}"),
+                to("Election/Leader", "of no election", "{'name':<e>}"),
+                to("Election/Campaign", "without a lease", "{'name':<e>,'lease':9}"),
+                to("Election/Campaign", "small", "{'name':<e>,'lease':7,'value':<1>}"),
                 proclaim,
-                of("Election/Leader", "small", "{'name':<e>}"),
-                of("Election/Observe", "small", "{'name':<e>}")
+                to("Election/Leader", "small", "{'name':<e>}"),
+                to("Election/Observe", "small", "{'name':<e>}")
                         .staysOpenAfter(2)
                         .during(List.of(proclaim)),
-                of("Election/Resign", "small", "{'leader':$LEADER}"));
+                to("Election/Resign", "small", "{'leader':$LEADER}"));
     }
 
     private static List<WireCase> operation() {
         return List.of(
-                of("Maintenance/Alarm", "small", "{}"),
-                of("Maintenance/Status", "small", "{}"),
-                of("Maintenance/Hash", "small", "{}"),
-                of("Maintenance/HashKV", "small", "{}"),
-                of("Maintenance/HashKV", "of the past", "{'revision':$R-1}"),
-                of("KV/Compact", SETUP, "{'revision':$R-0,'physical':true}"),
-                of("Maintenance/Defragment", "small", "{}"),
-                of("Maintenance/Snapshot", "many", "{}"),
-                of("Maintenance/MoveLeader", "to no member", "{'targetID':9}"),
-                of("Maintenance/Downgrade", "validation", "{'version':'3.6'}"),
-                of("Cluster/MemberList", "small", "{}"),
-                of("Cluster/MemberAdd", "small", "{'peerURLs':['$PEER'],'isLearner':true}"),
-                of("Cluster/MemberUpdate", "small", "{'ID':'$MEMBER','peerURLs':['$PEER']}"),
-                of("Cluster/MemberPromote", "too early", "{'ID':'$MEMBER'}"),
-                of("Cluster/MemberRemove", "small", "{'ID':'$MEMBER'}"),
-                of("Health/Check", "small", "{}"),
-                of("Health/List", "small", "{}"),
-                of("Health/Watch", "small", "{}").staysOpenAfter(1));
+                to("Maintenance/Alarm", "small", "{}"),
+                to("Maintenance/Status", "small", "{}"),
+                to("Maintenance/Hash", "small", "{}"),
+                to("Maintenance/HashKV", "small", "{}"),
+                to("Maintenance/HashKV", "of the past", "{'revision':$R-1}"),
+                to("KV/Compact", SETUP, "{'revision':$R-0,'physical':true}"),
+                to("Maintenance/Defragment", "small", "{}"),
+                to("Maintenance/Snapshot", "many", "{}"),
+                to("Maintenance/MoveLeader", "to no member", "{'targetID':9}"),
+                to("Maintenance/Downgrade", "validation", "{'version':'3.6'}"),
+                to("Cluster/MemberList", "small", "{}"),
+                to("Cluster/MemberAdd", "small", "{'peerURLs':['$PEER'],'isLearner':true}"),
+                to("Cluster/MemberUpdate", "small", "{'ID':'$MEMBER','peerURLs':['$PEER']}"),
+                to("Cluster/MemberPromote", "too early", "{'ID':'$MEMBER'}"),
+                to("Cluster/MemberRemove", "small", "{'ID':'$MEMBER'}"),
+                to("Health/Check", "small", "{}"),
+                to("Health/List", "small", "{}"),
+                to("Health/Watch", "small", "{}").staysOpenAfter(1));
     }
 
     private static List<WireCase> users() {
         return List.of(
-                of("Auth/RoleAdd", "small", "{'name':'root'}"),
-                of("Auth/RoleGrantPermission", "small", "{'name':'root','perm':{'key':<a>}}"),
-                of("Auth/RoleGet", "small", "{'role':'root'}"),
-                of("Auth/RoleList", "small", "{}"),
-                of("Auth/RoleRevokePermission", "small", "{'role':'root','key':<a>}"),
-                of("Auth/UserAdd", "small", "{'name':'root','password':'first'}"),
-                of("Auth/UserChangePassword", "small", "{'name':'root','password':'second'}"),
-                of("Auth/UserGrantRole", "small", "{'user':'root','role':'root'}"),
-                of("Auth/UserGet", "small", "{'name':'root'}"),
-                of("Auth/UserList", "small", "{}"),
-                of("Auth/AuthEnable", "small", "{}"),
-                of("KV/Range", "without a token", "{'key':<a>}"),
+                to("Auth/RoleAdd", "small", "{'name':'root'}"),
+                to("Auth/RoleGrantPermission", "small", "{'name':'root','perm':{'key':<a>}}"),
+                to("Auth/RoleGet", "small", "{'role':'root'}"),
+                to("Auth/RoleList", "small", "{}"),
+                to("Auth/RoleRevokePermission", "small", "{'role':'root','key':<a>}"),
+                to("Auth/UserAdd", "small", "{'name':'root','password':'first'}"),
+                to("Auth/UserChangePassword", "small", "{'name':'root','password':'second'}"),
+                to("Auth/UserGrantRole", "small", "{'user':'root','role':'root'}"),
+                to("Auth/UserGet", "small", "{'name':'root'}"),
+                to("Auth/UserList", "small", "{}"),
+                to("Auth/AuthEnable", "small", "{}"),
+                to("KV/Range", "without a token", "{'key':<a>}"),
                 watch("without a token", 1, create("'key':<a>")),
-                of("Lease/LeaseKeepAlive", "without a token", "{'ID':7}"),
-                of("Lease/LeaseKeepAlive", "without a token, with an open side", "{'ID':7}")
+                to("Lease/LeaseKeepAlive", "without a token", "{'ID':7}"),
+                to("Lease/LeaseKeepAlive", "without a token, with an open side", "{'ID':7}")
                         .keepingItsSideOpen(),
-                of("Maintenance/Snapshot", "without a token", "{}"),
-                of("Auth/Authenticate", "with a wrong password", "{'name':'root','password':'first'}"),
-                of("Auth/Authenticate", "small", "{'name':'root','password':'second'}"),
-                of("Auth/AuthStatus", "small", "{}"),
-                of("Auth/AuthDisable", "small", "{}"),
-                of("Auth/UserRevokeRole", "small", "{'name':'root','role':'root'}"),
-                of("Auth/UserDelete", "small", "{'name':'root'}"),
-                of("Auth/RoleDelete", "small", "{'role':'root'}"));
+                to("Maintenance/Snapshot", "without a token", "{}"),
+                to("Auth/Authenticate", "with a wrong password", "{'name':'root','password':'first'}"),
+                to("Auth/Authenticate", "small", "{'name':'root','password':'second'}"),
+                to("Auth/AuthStatus", "small", "{}"),
+                to("Auth/AuthDisable", "small", "{}"),
+                to("Auth/UserRevokeRole", "small", "{'name':'root','role':'root'}"),
+                to("Auth/UserDelete", "small", "{'name':'root'}"),
+                to("Auth/RoleDelete", "small", "{'role':'root'}"));
     }
 
     /** Requests of HTTP/1.1 that are no plain call. A bar separates the first line, the headers and the body. */

@@ -56,7 +56,7 @@ final class WireDifferences {
             return List.of("the transcript of etcd has other cases; record it again");
         }
         List<String> findings = new ArrayList<>();
-        Set<Entry> unused = new LinkedHashSet<>(entries);
+        Set<Entry> spare = new LinkedHashSet<>(entries);
         etcd.cases().forEach((name, expected) -> {
             Map<String, String> actual = binnacle.cases().getOrDefault(name, Map.of());
             for (String aspect : Transcript.aspectsOf(expected, actual)) {
@@ -69,12 +69,12 @@ final class WireDifferences {
                         .filter(entry -> entry.covers(name, aspect, ofEtcd, ofBinnacle))
                         .findFirst()
                         .ifPresentOrElse(
-                                unused::remove,
+                                spare::remove,
                                 () -> findings.add(name + ", " + aspect + ": etcd has '" + ofEtcd + "', but Binnacle '"
                                         + ofBinnacle + "'"));
             }
         });
-        unused.forEach(entry -> findings.add("no case needs the listed difference " + entry));
+        spare.forEach(entry -> findings.add("no case needs the listed difference " + entry));
         return findings;
     }
 }
