@@ -2,6 +2,7 @@ package dev.binnacle.simulation.story;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.seeds.Seeds;
 import dev.binnacle.simulation.machine.StoryPlayer;
 import dev.binnacle.simulation.machine.StoryPlayer.Ending;
 import dev.binnacle.spec.invariant.InvariantViolation;
@@ -49,7 +50,7 @@ class StoriesTest {
         List<Story> sample = new ArrayList<>();
         for (StoryFamily family : StoryFamily.values()) {
             List<Story> shuffled = new ArrayList<>(family.stories());
-            Collections.shuffle(shuffled, new Random(1));
+            Collections.shuffle(shuffled, new Random(Seeds.of(1)));
             sample.addAll(shuffled.subList(0, 1 + shuffled.size() / STORIES_PER_SAMPLE));
         }
         return sample;
