@@ -75,8 +75,7 @@ class TroubleshootingPageTest {
 
     @Test
     void every_refusal_between_members_is_on_the_page() {
-        List<String> ofHistories =
-                matchesIn(HEALING + "PeerAdmission.java", "reportRefusal\\(\\s*peerId,\\s*\"([^\":]+)");
+        List<String> ofHistories = matchesIn(HEALING + "PeerAdmission.java", "is refused, because ([^\":]+)");
 
         assertThat(missingOf(Stream.concat(
                         Arrays.stream(HandshakeRefusal.values()).map(HandshakeRefusal::description),

@@ -160,8 +160,9 @@ class FutureFormatTest {
         assertThat(bytes.getInt(bytes.limit() - TABLE_VERSION_FROM_END))
                 .as("the format that this RocksDB writes; if an update has raised it, pin it in RocksOptions")
                 .isEqualTo(7);
-        Files.write(
-                table, bytes.putInt(bytes.limit() - TABLE_VERSION_FROM_END, 8).array());
+        int unknownVersion = 9; // this RocksDB reads version 8
+        bytes.putInt(bytes.limit() - TABLE_VERSION_FROM_END, unknownVersion);
+        Files.write(table, bytes.array());
 
         assertStartAndExportRefuse("later release");
     }
