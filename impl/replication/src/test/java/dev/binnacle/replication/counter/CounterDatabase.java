@@ -57,7 +57,7 @@ final class CounterDatabase implements DurableState {
 
     @Override
     public CompletableFuture<CopyStream> openSnapshot(byte[] header) {
-        return CompletableFuture.completedFuture(new CounterSnapshots.Copy(state));
+        return CompletableFuture.completedFuture(new CounterSnapshots.Copy(state, header));
     }
 
     @Override

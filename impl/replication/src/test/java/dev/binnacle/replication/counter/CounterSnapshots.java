@@ -6,19 +6,28 @@ import dev.binnacle.statemachine.storage.ReceivedSnapshot;
 import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Sends and receives a counter in memory. It is so small that it needs no header with its size. */
+/** Sends and receives a counter in memory, as the length of the header, the header and the state. */
 final class CounterSnapshots {
     private CounterSnapshots() {}
 
     static final class Copy extends CopyStream {
         private final CounterState state;
         private final ByteArrayInputStream bytes;
+        private final int sizeBytes;
 
-        Copy(CounterState state) {
+        Copy(CounterState state, byte[] header) {
+            byte[] encoded = state.encode();
             this.state = state;
-            this.bytes = new ByteArrayInputStream(state.encode());
+            this.sizeBytes = Integer.BYTES + header.length + encoded.length;
+            this.bytes = new ByteArrayInputStream(ByteBuffer.allocate(sizeBytes)
+                    .putInt(header.length)
+                    .put(header)
+                    .put(encoded)
+                    .array());
         }
 
         @Override
@@ -28,7 +37,7 @@ final class CounterSnapshots {
 
         @Override
         public long sizeBytes() {
-            return state.encode().length;
+            return sizeBytes;
         }
 
         @Override
@@ -71,7 +80,14 @@ final class CounterSnapshots {
 
         @Override
         public byte @Nullable [] header() {
-            return null;
+            byte[] all = bytes.toByteArray();
+            return all.length < Integer.BYTES || all.length < endOfHeader(all)
+                    ? null
+                    : Arrays.copyOfRange(all, Integer.BYTES, endOfHeader(all));
+        }
+
+        private static int endOfHeader(byte[] all) {
+            return Integer.BYTES + ByteBuffer.wrap(all).getInt();
         }
 
         @Override
@@ -79,7 +95,8 @@ final class CounterSnapshots {
 
         @Override
         public ReceivedSnapshot finish() {
-            finished = CounterState.decode(bytes.toByteArray());
+            byte[] all = bytes.toByteArray();
+            finished = CounterState.decode(Arrays.copyOfRange(all, endOfHeader(all), all.length));
             return finished::position;
         }
 

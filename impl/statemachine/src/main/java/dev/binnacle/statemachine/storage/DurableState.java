@@ -28,7 +28,8 @@ public interface DurableState extends AutoCloseable {
     /**
      * Copies the state as of this call for a follower, and returns at once.
      *
-     * @param header for {@link SnapshotReceiver#header}, at most 1 MiB
+     * @param header must arrive as {@link SnapshotReceiver#header}, because the follower cannot compare its log
+     *     with others without it; at most 1 MiB
      */
     CompletableFuture<CopyStream> openSnapshot(byte[] header);
 
