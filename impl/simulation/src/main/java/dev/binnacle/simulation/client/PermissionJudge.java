@@ -42,6 +42,9 @@ final class PermissionJudge {
     private final long ownIndex;
     private long createdRevision = Long.MAX_VALUE;
 
+    /** Without authentication, a watch also begins for a token that has ended. It then belongs to no user. */
+    private boolean mayBeAnonymous;
+
     /** The oldest rules by which a member may answer. */
     enum Scope {
         /** Those of the cluster when the call begins. */
@@ -122,6 +125,8 @@ final class PermissionJudge {
             onEnd(Status.UNKNOWN.withDescription(response.getCancelReason()));
         } else if (response.getCreated()) {
             createdRevision = response.getHeader().getRevision();
+            mayBeAnonymous = state.rules().since(ownIndex).stream()
+                    .anyMatch(rules -> !rules.isEnabled() && !session.isValidIn(rules));
             onEnd(Status.OK);
         }
         response.getEventsList().forEach(event -> onEvent(event.getKv().getModRevision()));
@@ -143,8 +148,8 @@ final class PermissionJudge {
         List<Rules> own = state.rules().since(ownIndex);
         boolean isPasswordKept =
                 session.password().wasSetInTurn() && own.stream().allMatch(session::hasPasswordIn);
-        Predicate<Rules> forbids = rules ->
-                rules.isEnabled() && !((isPasswordKept || session.lastsIn(rules)) && need.sufficient.test(rules));
+        Predicate<Rules> forbids = rules -> rules.isEnabled()
+                && (mayBeAnonymous || !((isPasswordKept || session.lastsIn(rules)) && need.sufficient.test(rules)));
         boolean hasSkipped = state.rules().skippedIndex(machine.number()) > ownIndex;
         boolean hasForbiddenEvent = state.records().stream()
                 .filter(record -> record.modRevision() > createdRevision && key.equals(new String(record.key(), UTF_8)))
