@@ -123,6 +123,5 @@ install_tools() {
     has curl || install curl
     has openssl || install openssl
     has shellcheck || install shellcheck
-    has chromium || install chromium
     has go || { echo 'Go is needed to build etcd for the comparisons: install a current release'; exit 1; }
 }

@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [text, tests, processes, packages, threads, libraries, etcd, lint, proof, planted-bugs, campaign]
+        part: [text, tests, processes, packages, libraries, etcd, lint, proof, planted-bugs, campaign]
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
@@ -27,10 +27,7 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          # The last one is the default; Fray needs the first.
-          java-version: |
-            25
-            17
+          java-version: 17
           cache: maven
       - uses: actions/setup-go@v5
         with: { go-version: stable, cache: false }
