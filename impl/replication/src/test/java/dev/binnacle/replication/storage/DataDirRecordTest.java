@@ -24,6 +24,22 @@ class DataDirRecordTest {
             url https://m2:2380
             crc32c eaf46678
             """;
+
+    /** Earlier releases skip the line that they do not know, so a member can go back to them. */
+    private static final String VERSION_2_WITH_TIME = """
+            binnacle data dir, version 2
+            id f00000000000000d
+            generation 2
+            origin restored
+            history 0
+            stage labelling
+            former-id 0
+            restored-at 1798972400000
+            peer 8e9e05c52164694d 1 2b
+            url https://m2:2380
+            crc32c ef2bb75d
+            """;
+
     private static final String VERSION_1 = """
             binnacle data dir, version 1
             id f00000000000000d
@@ -51,6 +67,15 @@ class DataDirRecordTest {
         assertThat(DataDirRecord.decode(VERSION_1.getBytes(UTF_8))).contains(record);
         assertThat(record.encode()).asString(UTF_8).isEqualTo(VERSION_2);
         assertThat(DataDirRecord.decode(VERSION_2.getBytes(UTF_8))).contains(record);
+    }
+
+    @Test
+    void the_time_of_a_restore_is_one_more_line_of_version_2() throws StartException {
+        var record =
+                DataDirRecord.decode(VERSION_2.getBytes(UTF_8)).orElseThrow().restoredAt(1_798_972_400_000L);
+
+        assertThat(record.encode()).asString(UTF_8).isEqualTo(VERSION_2_WITH_TIME);
+        assertThat(DataDirRecord.decode(VERSION_2_WITH_TIME.getBytes(UTF_8))).contains(record);
     }
 
     @Test
