@@ -46,6 +46,23 @@ class PhysicalRunTest {
         assertThat(events.nowMs() - 10_000).isBetween(msMin, msMax);
     }
 
+    /** The leader has just begun two syncs in a row, so the others commit without its disk. */
+    @Test
+    void a_leader_may_hand_over_when_the_other_disks_become_fast_before_its_own() {
+        SimulationResult result = Simulation.run("""
+                binnacle-scenario 1
+                run seed=1798972400000909 faults-ms=36000 ending=rest varied-flags=yes
+                physical voters=3
+                at 8000 slow-disk member=all sync-ms=1000
+                at 8000 limit-cpu member=all percent=100
+                at 8000 link from=all to=all kbits=1000000 rtt-ms=1 queue-ms=0
+                at 32161 slow-disk member=all sync-ms=0
+                """);
+
+        assertThat(result.isOk()).as(result::summary).isTrue();
+        assertThat(result.statistics().judgedProperties()).contains("LeaderStays");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "2000, 1000000, 1, 100",

@@ -61,6 +61,7 @@ final class PromiseCheck {
     private long writtenMs;
     private @Nullable Machine leader;
     private long term;
+    private long leaderSyncMs; // at the last check; a sync of that time goes on after the disk has become faster
     private long slowSinceMs; // since when this leader has had a link that is too slow
 
     private long mayGiveWayUntilMs;
@@ -173,7 +174,7 @@ final class PromiseCheck {
 
     /** A sound majority without a leader gets no further time. Behind an unsound leader, it can only commit. */
     private void observeLeader(SoundMembers sound) {
-        if (leader != null && sound.hasReasonToGiveWay(leader)) {
+        if (leader != null && sound.hasReasonToGiveWay(leader, Math.max(leaderSyncMs, leader.speed().syncMs()))) {
             mayGiveWayUntilMs = events.nowMs() + AFTERMATH_MS;
         }
         if (leader != null && !isStillLeader(leader)) {
@@ -185,6 +186,7 @@ final class PromiseCheck {
         }
         leader = cluster.leader().orElse(null);
         term = leader == null ? 0 : termOf(leader);
+        leaderSyncMs = leader == null ? 0 : leader.speed().syncMs();
         if (leader != null && !sound.isInMajority(leader)) {
             restartSettling();
         }

@@ -77,11 +77,13 @@ final class SoundMembers {
                 .toList();
     }
 
-    /** Whether a leader rightly gives way: another voter has a faster disk, or a member's writes may not reach it. */
-    boolean hasReasonToGiveWay(Machine leader) {
-        return voters.stream()
-                        .anyMatch(
-                                voter -> voter.speed().syncMs() < leader.speed().syncMs())
+    /**
+     * Whether a leader rightly gives way: another voter has a faster disk, or a member's writes may not reach it.
+     *
+     * @param syncMs of the slowest sync that may be under way at the leader
+     */
+    boolean hasReasonToGiveWay(Machine leader, long syncMs) {
+        return voters.stream().anyMatch(voter -> voter != leader && voter.speed().syncMs() < syncMs)
                 || !isLinkedToAll(leader, sound);
     }
 
