@@ -122,9 +122,11 @@ final class DiskStallDetector {
             behindTicks = 0;
             return false;
         }
-        behindTicks++;
-        int commitTicks = commitDuration.ticks();
-        return behindTicks > commitTicks && (behindTicks - commitTicks) % electionTicks == 0;
+        boolean isDue = ++behindTicks >= commitDuration.ticks() + electionTicks;
+        if (isDue) {
+            behindTicks = commitDuration.ticks();
+        }
+        return isDue;
     }
 
     private void setHanging(boolean hangs) {

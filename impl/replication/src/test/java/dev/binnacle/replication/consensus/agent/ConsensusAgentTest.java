@@ -47,8 +47,12 @@ class ConsensusAgentTest {
     }
 
     private void setStatus(long commitIndex, Map<Long, Long> matchIndexes) {
+        setStatus(commitIndex, commitIndex, matchIndexes);
+    }
+
+    private void setStatus(long lastIndex, long commitIndex, Map<Long, Long> matchIndexes) {
         matchIndexes.keySet().forEach(id -> node.transport.setConnectedForMs(id, 1));
-        var positions = new RaftStatus.Positions(1, commitIndex, commitIndex, 0);
+        var positions = new RaftStatus.Positions(1, lastIndex, commitIndex, 0);
         core.status = new RaftStatus(RoleName.LEADER, HardState.INITIAL, 1, positions, Membership.EMPTY, matchIndexes);
     }
 
@@ -261,6 +265,22 @@ class ConsensusAgentTest {
 
         member.elect(2);
         assertThat(transfersAfter(5_000)).containsExactly(2L);
+    }
+
+    @Test
+    void a_leader_hands_over_in_time_although_the_duration_of_commits_changes() {
+        Map<Long, Long> matchIndexes = Map.of(2L, 6L, 3L, 3L);
+        setStatus(4, matchIndexes);
+        member.elect(1);
+        assertThat(transfersAfter(950)).isEmpty();
+
+        setStatus(5, 4, matchIndexes);
+        assertThat(transfersAfter(50)).isEmpty();
+        setStatus(5, matchIndexes); // this commit has taken one tick
+        assertThat(transfersAfter(50)).isEmpty();
+        setStatus(6, matchIndexes); // and this one none
+
+        assertThat(transfersAfter(50)).containsExactly(2L);
     }
 
     @Test
