@@ -174,7 +174,9 @@ final class PromiseCheck {
 
     /** A sound majority without a leader gets no further time. Behind an unsound leader, it can only commit. */
     private void observeLeader(SoundMembers sound) {
-        if (leader != null && sound.hasReasonToGiveWay(leader, Math.max(leaderSyncMs, leader.speed().syncMs()))) {
+        if (leader != null
+                && sound.hasReasonToGiveWay(
+                        leader, Math.max(leaderSyncMs, leader.speed().syncMs()))) {
             mayGiveWayUntilMs = events.nowMs() + AFTERMATH_MS;
         }
         if (leader != null && !isStillLeader(leader)) {

@@ -83,7 +83,8 @@ final class SoundMembers {
      * @param syncMs of the slowest sync that may be under way at the leader
      */
     boolean hasReasonToGiveWay(Machine leader, long syncMs) {
-        return voters.stream().anyMatch(voter -> voter != leader && voter.speed().syncMs() < syncMs)
+        return voters.stream()
+                        .anyMatch(voter -> voter != leader && voter.speed().syncMs() < syncMs)
                 || !isLinkedToAll(leader, sound);
     }
 

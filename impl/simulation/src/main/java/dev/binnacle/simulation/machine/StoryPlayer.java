@@ -29,6 +29,10 @@ public final class StoryPlayer {
     private static final int RUN_MS = 3_000;
     private static final int IDLE_MS = 12_000;
     private static final int LAST_RUN_MS = 12_000;
+
+    /** A member asks a peer again only when the request that a cut link has lost has timed out. */
+    private static final int LOST_REQUEST_MS = 6_000;
+
     private static final long HOUR_MS = 3_600_000;
 
     private final Story story;
@@ -197,7 +201,7 @@ public final class StoryPlayer {
                 .filter(machine -> !removed.contains(machine))
                 .toList();
         if (Exemption.of(story).isPresent()) {
-            cluster.pass(RUN_MS); // until all have met
+            cluster.pass(RUN_MS + (hasFaults ? LOST_REQUEST_MS : 0)); // until all have met
             judge.onRestore(List.of());
         }
         List<Machine> waiting = cluster.awaitService(members, mayWait() ? LAST_RUN_MS : StoryCluster.PROGRESS_MS_MAX);
