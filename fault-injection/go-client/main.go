@@ -38,6 +38,8 @@ var (
 const (
 	// So many that the fill is not slower with delayed syncs.
 	fillWriterCount = 300
+	// The fill frees the space of so many records, which is what the usual load writes in two and a half minutes.
+	freedCount = 30_000
 	// Below etcd's limit of 128 operations.
 	putsPerTransaction = 100
 	// For the fill, and for the requests that are pending at the end of the load.
@@ -79,12 +81,13 @@ func fill(ctx context.Context, servers []*apiServer) {
 		})
 	}
 	writers.Wait()
-	// A member that has run for a while has compacted before.
-	supersede(ctx, servers, *supersededCount/10)
+	// A member that has run for a while has compacted before, and reuses that space. etcd's file would otherwise grow
+	// under the load, and with --memory-mlock each growth holds up all writes until the whole file is locked again.
+	supersede(ctx, servers, freedCount)
 	current, err := servers[0].client.Get(ctx, folder)
 	require("reading the revision", err)
-	require("the first compaction", servers[0].compact(ctx, current.Header.Revision, etcd.WithCompactPhysical()))
 	supersede(ctx, servers, *supersededCount)
+	require("the first compaction", servers[0].compact(ctx, current.Header.Revision, etcd.WithCompactPhysical()))
 }
 
 // supersede writes random objects, with many in each transaction to save time.

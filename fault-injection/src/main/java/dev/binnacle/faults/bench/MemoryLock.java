@@ -19,9 +19,11 @@ final class MemoryLock {
 
     private static final int CAP_IPC_LOCK = 14;
 
-    /** Cases about a start, and stores that need not fit into memory. */
-    private static final Pattern UNLOCKED_CASES =
-            Pattern.compile("(start|first|failover|rolling-restart|restart|objects|kubernetes-new).*|large-.*-500000");
+    /**
+     * These read rarely used pages of a database that fits into memory and hardly grows. One that grows would be slower
+     * with the lock, because etcd holds up all writes at each growth until the whole file is locked again.
+     */
+    private static final Pattern LOCKED_CASES = Pattern.compile("(go|large)-.*-50000");
 
     private MemoryLock() {}
 
@@ -50,6 +52,6 @@ final class MemoryLock {
     }
 
     static boolean appliesTo(Experiment experiment) {
-        return experiment.cases().stream().map(BenchCase::name).noneMatch(UNLOCKED_CASES.asMatchPredicate());
+        return experiment.cases().stream().map(BenchCase::name).anyMatch(LOCKED_CASES.asMatchPredicate());
     }
 }

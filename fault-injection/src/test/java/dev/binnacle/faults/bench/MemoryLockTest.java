@@ -32,10 +32,10 @@ class MemoryLockTest {
     }
 
     @Test
-    void starts_and_very_large_stores_are_measured_without_it() {
-        assertThat(List.of(LargeCluster.of(50_000), KubernetesTraffic.updates()))
-                .allMatch(MemoryLock::appliesTo);
-        assertThat(List.of(LargeCluster.of(500_000), LifecycleExperiments.startAndFailover()))
+    void starts_and_stores_that_grow_or_are_very_large_are_measured_without_it() {
+        assertThat(MemoryLock.appliesTo(LargeCluster.of(50_000))).isTrue();
+        assertThat(List.of(
+                        LargeCluster.of(500_000), KubernetesTraffic.updates(), LifecycleExperiments.startAndFailover()))
                 .noneMatch(MemoryLock::appliesTo);
     }
 }
