@@ -18,7 +18,7 @@ final class Comparison {
     Comparison(List<Holding> tested, Map<String, List<Holding>> byJudge) {
         this.tested = tested;
         byJudge.forEach((judge, holdings) -> holdings.stream()
-                .filter(holding -> holding.goesOn() && !holding.isForbidden())
+                .filter(Holding::isRequiredOfOthers)
                 .forEach(holding -> judgesByHolding
                         .computeIfAbsent(holding.name(), name -> new ArrayList<>())
                         .add(judge)));

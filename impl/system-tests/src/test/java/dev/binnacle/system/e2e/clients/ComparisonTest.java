@@ -41,6 +41,23 @@ class ComparisonTest {
     }
 
     @Test
+    void a_lease_that_only_a_new_login_has_saved_on_a_judge_may_be_lost() {
+        Holding late = new Holding("late", Holding.Kind.LATE_LEASE, false, () -> Outcome.GOES_ON, () -> "");
+        List<Holding> tested = List.of(LEASE, allowed("late", Outcome.ERROR));
+
+        assertThat(new Comparison(tested, Map.of("etcd", List.of(LEASE, late))).faults())
+                .isEmpty();
+    }
+
+    @Test
+    void a_late_lease_of_the_tested_store_must_go_on_if_a_judge_has_renewed_it_in_time() {
+        Holding late = new Holding("lease", Holding.Kind.LATE_LEASE, false, () -> Outcome.SILENT, () -> "");
+
+        assertThat(new Comparison(List.of(late), Map.of("etcd", List.of(LEASE))).faults())
+                .containsExactly("lease: silent, but goes on with [etcd]. ");
+    }
+
+    @Test
     void an_event_that_the_program_may_not_read_must_be_withheld_although_a_judge_delivers_it() {
         var judges = Map.of("etcd", List.of(LEASE, forbidden(Outcome.GOES_ON)));
 

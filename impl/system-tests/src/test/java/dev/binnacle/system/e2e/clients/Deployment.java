@@ -36,8 +36,10 @@ final class Deployment implements AutoCloseable {
     private final String idle = "idle" + COUNT.incrementAndGet();
     private final List<Link> links = new ArrayList<>();
     private final Map<String, List<Long>> revisionsByKey = new HashMap<>();
+    private final Map<String, List<Map<Link, Task>>> watchesBySession = new HashMap<>();
     private final Map<Task, Integer> earlierRenewals = new HashMap<>();
     private final Set<Task> lostLeases = new HashSet<>();
+    private final Set<Task> lateLeases = new HashSet<>();
     private final Map<String, Tasks> held = new LinkedHashMap<>();
 
     Deployment(String name, Operator operator, Login login) {
@@ -89,7 +91,16 @@ final class Deployment implements AutoCloseable {
     private void watch(String subject, String session) throws Exception {
         List<Long> revisions = write(subject);
         var tasks = send("watch", session, link -> List.of(keyOf(subject), String.valueOf(revisions.get(0)), "false"));
+        // The refused watch itself is still judged, so a store cannot hide a fault here.
+        tasks.keySet().removeIf(link -> link.driver.stallsAfterRefusedWatch() && hasRefusedWatch(link, session));
+        watchesBySession.computeIfAbsent(session, key -> new ArrayList<>()).add(tasks);
         hold(new Tasks(subject, Holding.Kind.WATCH, tasks, task -> task.asWatch(revisions)));
+    }
+
+    private boolean hasRefusedWatch(Link link, String session) {
+        return watchesBySession.getOrDefault(session, List.of()).stream()
+                .map(tasks -> tasks.get(link))
+                .anyMatch(task -> task != null && task.lastError().contains("invalid auth token"));
     }
 
     private void hold(Tasks tasks) {
@@ -128,11 +139,13 @@ final class Deployment implements AutoCloseable {
     }
 
     /**
-     * A lease whose renewals fail by now counts as lost. The call gives npm's client a new token, and whether that
-     * still saves its lease depends only on how long the events have taken.
+     * A lease whose renewals fail by now counts as lost, and one without a renewal counts as late. The call gives the
+     * clients of npm and jetcd a new token, and whether that still saves a lease depends only on how long the events
+     * have taken.
      */
     void makeCalls() {
         leases().stream().filter(task -> outcomeOfLease(task) == Outcome.ERROR).forEach(lostLeases::add);
+        leases().stream().filter(task -> outcomeOfLease(task) == Outcome.SILENT).forEach(lateLeases::add);
         call("call", active);
         call("call of the idle program", idle);
     }
@@ -173,7 +186,7 @@ final class Deployment implements AutoCloseable {
         List<Holding> holdings = new ArrayList<>();
         tasks.byLink.forEach((link, task) -> holdings.add(new Holding(
                 link.driver.client + name + ", " + tasks.name,
-                tasks.kind,
+                lateLeases.contains(task) ? Holding.Kind.LATE_LEASE : tasks.kind,
                 !mayRead.test(login.password.apply(link.driver)),
                 () -> link.hasCrashed() ? Outcome.CRASH : tasks.outcome.apply(task),
                 task::lastError)));

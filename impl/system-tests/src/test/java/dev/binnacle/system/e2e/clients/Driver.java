@@ -51,6 +51,14 @@ final class Driver implements AutoCloseable {
         return client.startsWith("go-") || isBehindProxy();
     }
 
+    /**
+     * After a store has refused a watch, npm's client sends no further one until its stream ends. Whether a stream ends
+     * after the last refusal depends on the moment at which the token has expired.
+     */
+    boolean stallsAfterRefusedWatch() {
+        return client.equals("npm-etcd3");
+    }
+
     boolean canRequireLeader() {
         return isGo() || client.startsWith("jetcd-");
     }

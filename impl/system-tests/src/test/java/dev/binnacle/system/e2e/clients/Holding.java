@@ -12,11 +12,18 @@ record Holding(String name, Kind kind, boolean isLockedOut, Supplier<Outcome> ou
     enum Kind {
         WATCH,
         LEASE,
+        /** Its renewals had stopped before the program logged in again. The time of the events decides its fate. */
+        LATE_LEASE,
         CALL
     }
 
     boolean goesOn() {
         return outcome.get() == Outcome.GOES_ON;
+    }
+
+    /** Whether another store must give this to its program too. */
+    boolean isRequiredOfOthers() {
+        return goesOn() && !isForbidden() && kind != Kind.LATE_LEASE;
     }
 
     boolean isForbidden() {

@@ -22,7 +22,7 @@ final class Round implements AutoCloseable {
     private static final Duration REOPENING = Duration.ofSeconds(1);
 
     private static final int WRITES_PER_SECOND_OF_WAIT = 4;
-    private static final int SEQUENCES_MAX = 8;
+    private static final int SEQUENCES_MAX = 4;
 
     /** The first programs of a larger round would lose their tokens while the last ones start. */
     private static final int SEQUENCES_WITH_SHORT_TOKENS_MAX = 2;

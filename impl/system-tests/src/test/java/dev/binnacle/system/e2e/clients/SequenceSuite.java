@@ -20,6 +20,9 @@ public final class SequenceSuite {
     /** A round waits for most of its time, so a long queue of rounds is worth a second set of clusters. */
     private static final int ROUNDS_IN_ONE_LANE_MAX = 16;
 
+    /** With fewer processors, the programs of a second set starve a member that starts. */
+    private static final int PROCESSORS_FOR_TWO_LANES_MIN = 4;
+
     record Store(String name, List<String> command) {}
 
     /** @param stores the tested store, followed by its judges */
@@ -52,12 +55,17 @@ public final class SequenceSuite {
         System.exit(passedCount > 0 && passedCount == sequences.size() ? 0 : 1);
     }
 
+    private static int laneCountFor(int roundCount) {
+        boolean hasProcessors = Runtime.getRuntime().availableProcessors() >= PROCESSORS_FOR_TWO_LANES_MIN;
+        return hasProcessors && roundCount > ROUNDS_IN_ONE_LANE_MAX ? 2 : 1;
+    }
+
     private static int run(Setup setup, List<Sequence> sequences) throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
         List<Callable<Integer>> lanes = new ArrayList<>();
         sequences.stream().collect(Collectors.groupingBy(Sequence::cluster)).forEach((kind, ofKind) -> {
             Queue<List<Sequence>> rounds = new ConcurrentLinkedQueue<>(Round.plan(ofKind));
-            for (int count = rounds.size() > ROUNDS_IN_ONE_LANE_MAX ? 2 : 1; count > 0; count--) {
+            for (int count = laneCountFor(rounds.size()); count > 0; count--) {
                 lanes.add(() -> new Lane(setup, kind, threads).run(rounds));
             }
         });
