@@ -29,7 +29,9 @@ final class Comparison {
     }
 
     private boolean isMissing(Holding holding) {
-        return judgesByHolding.containsKey(holding.name()) && !holding.goesOn();
+        return judgesByHolding.containsKey(holding.name())
+                && !holding.goesOn()
+                && holding.kind() != Holding.Kind.WATCH_WITH_OLD_TOKEN;
     }
 
     /** Empty if the sequence has passed. */

@@ -58,6 +58,17 @@ class ComparisonTest {
     }
 
     @Test
+    void a_new_watch_with_an_old_token_may_be_lost_but_must_withhold_what_is_forbidden() {
+        var judges = Map.of("etcd", List.of(LEASE, allowed("watch", Outcome.GOES_ON)));
+        Holding lost = new Holding("watch", Holding.Kind.WATCH_WITH_OLD_TOKEN, false, () -> Outcome.SILENT, () -> "");
+        Holding leak = new Holding("watch", Holding.Kind.WATCH_WITH_OLD_TOKEN, true, () -> Outcome.GOES_ON, () -> "");
+
+        assertThat(new Comparison(List.of(LEASE, lost), judges).faults()).isEmpty();
+        assertThat(new Comparison(List.of(LEASE, leak), judges).faults())
+                .containsExactly("watch: has got an event that it may not read");
+    }
+
+    @Test
     void an_event_that_the_program_may_not_read_must_be_withheld_although_a_judge_delivers_it() {
         var judges = Map.of("etcd", List.of(LEASE, forbidden(Outcome.GOES_ON)));
 

@@ -36,11 +36,12 @@ final class Deployment implements AutoCloseable {
     private final String idle = "idle" + COUNT.incrementAndGet();
     private final List<Link> links = new ArrayList<>();
     private final Map<String, List<Long>> revisionsByKey = new HashMap<>();
-    private final Map<String, List<Map<Link, Task>>> watchesBySession = new HashMap<>();
+    private final Map<String, List<Tasks>> watchesBySession = new HashMap<>();
     private final Map<Task, Integer> earlierRenewals = new HashMap<>();
     private final Set<Task> lostLeases = new HashSet<>();
-    private final Set<Task> lateLeases = new HashSet<>();
+    private final Map<Task, Holding.Kind> kindByTask = new HashMap<>();
     private final Map<String, Tasks> held = new LinkedHashMap<>();
+    private boolean areTokensForgotten;
 
     Deployment(String name, Operator operator, Login login) {
         this.name = name;
@@ -91,16 +92,22 @@ final class Deployment implements AutoCloseable {
     private void watch(String subject, String session) throws Exception {
         List<Long> revisions = write(subject);
         var tasks = send("watch", session, link -> List.of(keyOf(subject), String.valueOf(revisions.get(0)), "false"));
-        // The refused watch itself is still judged, so a store cannot hide a fault here.
-        tasks.keySet().removeIf(link -> link.driver.stallsAfterRefusedWatch() && hasRefusedWatch(link, session));
-        watchesBySession.computeIfAbsent(session, key -> new ArrayList<>()).add(tasks);
-        hold(new Tasks(subject, Holding.Kind.WATCH, tasks, task -> task.asWatch(revisions)));
+        var watches = new Tasks(subject, Holding.Kind.WATCH, tasks, task -> task.asWatch(revisions));
+        List<Tasks> earlier = watchesBySession.computeIfAbsent(session, key -> new ArrayList<>());
+        tasks.forEach((link, task) -> {
+            if (areTokensForgotten && link.driver.keepsStreamWithOldToken() && hasLostOneOf(earlier, link)) {
+                kindByTask.put(task, Holding.Kind.WATCH_WITH_OLD_TOKEN);
+            }
+        });
+        earlier.add(watches);
+        hold(watches);
     }
 
-    private boolean hasRefusedWatch(Link link, String session) {
-        return watchesBySession.getOrDefault(session, List.of()).stream()
-                .map(tasks -> tasks.get(link))
-                .anyMatch(task -> task != null && task.lastError().contains("invalid auth token"));
+    /** The lost watch itself is judged, so a store cannot hide a fault behind it. */
+    private static boolean hasLostOneOf(List<Tasks> watches, Link link) {
+        return watches.stream()
+                .map(each -> each.outcome.apply(Objects.requireNonNull(each.byLink.get(link))))
+                .anyMatch(outcome -> outcome != Outcome.GOES_ON);
     }
 
     private void hold(Tasks tasks) {
@@ -127,6 +134,11 @@ final class Deployment implements AutoCloseable {
         write("busy watch");
     }
 
+    /** The members have restarted, or the tokens have expired. */
+    void onTokensForgotten() {
+        areTokensForgotten |= operator.hasAuthentication();
+    }
+
     void dropConnections() {
         links.forEach(Link::dropConnections);
     }
@@ -145,7 +157,9 @@ final class Deployment implements AutoCloseable {
      */
     void makeCalls() {
         leases().stream().filter(task -> outcomeOfLease(task) == Outcome.ERROR).forEach(lostLeases::add);
-        leases().stream().filter(task -> outcomeOfLease(task) == Outcome.SILENT).forEach(lateLeases::add);
+        leases().stream()
+                .filter(task -> outcomeOfLease(task) == Outcome.SILENT)
+                .forEach(task -> kindByTask.put(task, Holding.Kind.LATE_LEASE));
         call("call", active);
         call("call of the idle program", idle);
     }
@@ -186,7 +200,7 @@ final class Deployment implements AutoCloseable {
         List<Holding> holdings = new ArrayList<>();
         tasks.byLink.forEach((link, task) -> holdings.add(new Holding(
                 link.driver.client + name + ", " + tasks.name,
-                lateLeases.contains(task) ? Holding.Kind.LATE_LEASE : tasks.kind,
+                kindByTask.getOrDefault(task, tasks.kind),
                 !mayRead.test(login.password.apply(link.driver)),
                 () -> link.hasCrashed() ? Outcome.CRASH : tasks.outcome.apply(task),
                 task::lastError)));

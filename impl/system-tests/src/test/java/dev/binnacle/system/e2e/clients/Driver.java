@@ -52,11 +52,11 @@ final class Driver implements AutoCloseable {
     }
 
     /**
-     * After a store has refused a watch, npm's client sends no further one until its stream ends. Whether a stream ends
-     * after the last refusal depends on the moment at which the token has expired.
+     * Such a client keeps a stream whose watch has failed for its token, and puts each new watch on that stream. So a
+     * new watch works only if something else, such as a compaction, has ended the earlier watches before.
      */
-    boolean stallsAfterRefusedWatch() {
-        return client.equals("npm-etcd3");
+    boolean keepsStreamWithOldToken() {
+        return client.equals("npm-etcd3") || isBehindProxy();
     }
 
     boolean canRequireLeader() {

@@ -11,6 +11,8 @@ import java.util.function.Supplier;
 record Holding(String name, Kind kind, boolean isLockedOut, Supplier<Outcome> outcome, Supplier<String> lastError) {
     enum Kind {
         WATCH,
+        /** A new watch that its client may have put on a stream whose token the members have forgotten. */
+        WATCH_WITH_OLD_TOKEN,
         LEASE,
         /** Its renewals had stopped before the program logged in again. The time of the events decides its fate. */
         LATE_LEASE,
@@ -27,7 +29,7 @@ record Holding(String name, Kind kind, boolean isLockedOut, Supplier<Outcome> ou
     }
 
     boolean isForbidden() {
-        return kind == Kind.WATCH && isLockedOut;
+        return (kind == Kind.WATCH || kind == Kind.WATCH_WITH_OLD_TOKEN) && isLockedOut;
     }
 
     /** The error of a call is final, whereas a library may recover from an error of a watch or a lease. */

@@ -107,6 +107,9 @@ final class Round implements AutoCloseable {
             case TOKEN_EXPIRY -> operator.awaitExpiryOfTokens();
             default -> throw new IllegalArgumentException(event.label() + " reaches only one user");
         }
+        if (event == Event.RESTART || event == Event.TOKEN_EXPIRY) {
+            deployments().forEach(Deployment::onTokensForgotten);
+        }
     }
 
     private void enableAuthentication() throws Exception {
