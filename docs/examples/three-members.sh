@@ -24,16 +24,24 @@ start_member() {
     echo $! >"m$n.pid"
 }
 
+# are_running N... fails if one of these members has ended, and then shows the end of its log.
+are_running() {
+    local n
+    for n; do
+        if ! kill -0 "$(cat "m$n.pid")" 2>/dev/null; then
+            echo "m$n has ended. The last lines of m$n.log are:" >&2
+            tail -n 3 "m$n.log" >&2
+            return 1
+        fi
+    done
+}
+
 # wait_until_ready N... waits until these members serve clients. It fails if one of them has ended.
 wait_until_ready() {
     local n
     for n; do
         until curl -fs --max-time 5 -o /dev/null "http://127.0.0.1:${n}2381/readyz"; do
-            if ! kill -0 "$(cat "m$n.pid")" 2>/dev/null; then
-                echo "m$n has ended. The last lines of m$n.log are:" >&2
-                tail -n 3 "m$n.log" >&2
-                return 1
-            fi
+            are_running "$@" || return 1
             sleep 0.2
         done
     done
