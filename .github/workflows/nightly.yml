@@ -16,10 +16,11 @@ jobs:
       fail-fast: false
       matrix:
         part: [models, new-seeds, exhaustive, lock-free, threads, system-calls, mutation-score, planted-bugs, planted-bugs-in-campaigns,
-               library, packages, etcd, kubernetes, machines, pressure, campaigns, default-campaign, two-builds, map, soak, reports]
+               library, packages, etcd, kubernetes, machines, pressure, campaigns, default-campaign, two-builds, clients, procedures,
+               map, soak, reports]
     steps:
       - uses: actions/checkout@v4
-        with: { fetch-depth: 0 } # two-builds needs the commit of the previous release
+        with: { fetch-depth: 0 } # several parts need the commit of the previous release
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
