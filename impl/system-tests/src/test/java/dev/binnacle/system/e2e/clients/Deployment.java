@@ -134,7 +134,7 @@ final class Deployment implements AutoCloseable {
         write("busy watch");
     }
 
-    /** The members have restarted, or the tokens have expired. */
+    /** The members have restarted, the tokens have expired, or a password has been set. */
     void onTokensForgotten() {
         areTokensForgotten |= operator.hasAuthentication();
     }

@@ -104,16 +104,21 @@ final class Play implements AutoCloseable {
     void play(Event event) throws Exception {
         switch (event) {
             case DROP -> deployments.forEach(Deployment::dropConnections);
-            case SAME_PASSWORD -> operator.call(AuthGrpc.getUserChangePasswordMethod(), credentials());
+            case SAME_PASSWORD -> setPassword();
             case NEW_PASSWORD -> changePassword();
             case WIDER_RIGHT -> widenRight();
             default -> throw new IllegalArgumentException(event.label() + " reaches the whole cluster");
         }
     }
 
+    private void setPassword() throws Exception {
+        operator.call(AuthGrpc.getUserChangePasswordMethod(), credentials());
+        deployments.forEach(Deployment::onTokensForgotten);
+    }
+
     private void changePassword() throws Exception {
         password = "password" + eventCount;
-        operator.call(AuthGrpc.getUserChangePasswordMethod(), credentials());
+        setPassword();
         if (operator.hasAuthentication()) {
             deployWithCurrentPassword();
         }
