@@ -25,7 +25,7 @@ public final class Comparison {
     private static final double WINDOW_CASE_SECONDS = 0.5;
 
     /** A warm-up ends at the latest after the time of this many measurements. */
-    private static final int WARM_UP_CASE_COUNT_MAX = 50;
+    private static final int WARM_UP_CASE_COUNT_MAX = 100;
 
     /** A turn begins once the resting clusters use less than this share of a core, or after the time of two cases. */
     private static final double RESTING_CORES_MAX = 0.25;
