@@ -35,6 +35,7 @@ final class BaseWriter {
     private long nextAttemptMs;
     private long retryMs = RETRY_MS_MIN;
     private long openedAtMs;
+    private boolean isPostponed;
 
     private sealed interface Phase {}
 
@@ -154,14 +155,30 @@ final class BaseWriter {
         } else if (phase instanceof Opening || (mayBegin && needsBase(newest))) {
             BackupSource.Snapshot snapshot = takeSnapshot();
             if (snapshot != null) {
-                upload(snapshot);
+                uploadOrPostpone(snapshot);
             }
         }
         return false;
     }
 
+    /**
+     * The name of a base cannot say that its time is late. So a base from a leader that was paused and replaced would
+     * pair an old state with a new time, and a restore would take that for a clock that was set back. A backup without
+     * a usable base cannot be restored at all, so it takes any state.
+     */
+    private void uploadOrPostpone(BackupSource.Snapshot snapshot) {
+        isPostponed = snapshot.point().timing() == Point.Timing.LATE && usable() != null;
+        if (isPostponed) {
+            snapshot.contents().close();
+            LOG.info("the next base of the backup waits until this member knows that it has all changes");
+        } else {
+            upload(snapshot);
+        }
+    }
+
     private boolean needsBase(Point newest) throws IOException {
-        if (context.nowMs() < nextAttemptMs || !isDue(newest)) {
+        boolean isWaiting = isPostponed && usable() != null && !context.source().isCurrent();
+        if (isWaiting || context.nowMs() < nextAttemptMs || !isDue(newest)) {
             return false;
         }
         find();

@@ -11,6 +11,7 @@ import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.Point.Timing;
 import dev.binnacle.backup.format.TestTimeline;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -156,6 +157,41 @@ class BaseWriterTest {
         assertThat(bases.advance(false, member.newest())).isFalse();
         assertThat(bases.isBusy()).isFalse();
         assertThat(begins()).isTrue();
+    }
+
+    /** Makes a base due at a member that may lack changes, and lets the member try to write it. */
+    private void tryBaseOfLateState() throws IOException {
+        writeFirstBase();
+        member.skip(HOUR_MS);
+        member.isCurrent = false;
+        member.snapshot = CompletableFuture.completedFuture(
+                member.snapshotAt(member.apply().with(Timing.LATE)));
+        assertThat(begins()).isTrue();
+    }
+
+    @Test
+    void a_member_that_may_lack_changes_writes_the_next_base_only_when_it_is_current_again() throws IOException {
+        tryBaseOfLateState();
+        assertThat(member.closedCount).isEqualTo(2);
+        assertThat(begins()).isFalse();
+        assertThat(timeline.indexesOf(FileKind.BASES)).containsExactly(1L);
+
+        member.isCurrent = true;
+        member.snapshot = null;
+
+        assertThat(begins()).isTrue();
+        assertThat(timeline.indexesOf(FileKind.BASES)).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void a_backup_that_has_lost_its_base_gets_one_from_a_member_that_may_lack_changes() throws IOException {
+        tryBaseOfLateState();
+        timeline.folder().delete(List.of(requireNonNull(bases.usable()).name()));
+        assertThat(bases.find()).isFalse();
+
+        assertThat(begins()).isTrue();
+
+        assertThat(timeline.indexesOf(FileKind.BASES)).containsExactly(2L);
     }
 
     @ParameterizedTest
