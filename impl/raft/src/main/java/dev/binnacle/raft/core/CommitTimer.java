@@ -19,18 +19,26 @@ final class CommitTimer {
     private final long firstIndexOfTerm;
     private long elapsedTicks; // since the last progress
     private long idleTicks; // since data was last under way to an awaited voter
+    private long durableIndex; // of the own log, at the last tick
 
     CommitTimer(RaftNode node, long firstIndexOfTerm) {
         this.node = node;
         this.firstIndexOfTerm = firstIndexOfTerm;
     }
 
-    /** While no write waits, the timer stands still. The waits of lost writes thus add up until there is progress. */
+    /**
+     * While no write waits, the timer stands still. The waits of lost writes thus add up until there is progress. A
+     * snapshot that is being opened is under way only while the own disk shows that it works.
+     */
     void onTick(FollowerProgress[] peers) {
+        long newDurableIndex = node.log().durableIndex();
+        boolean isDiskSilent =
+                newDurableIndex == durableIndex && newDurableIndex < node.log().lastIndex();
+        durableIndex = newDurableIndex;
         boolean areWritesWaiting = node.log().commitIndex() < node.log().lastIndex();
         for (FollowerProgress peer : peers) {
             areWritesWaiting |= peer.isVoter && peer.hasWaitingProposals;
-            if (peer.isOpeningSnapshot()) {
+            if (peer.isOpeningSnapshot() && !isDiskSilent) {
                 onUnderWay(peer);
             }
         }
