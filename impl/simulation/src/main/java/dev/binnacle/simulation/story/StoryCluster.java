@@ -29,6 +29,10 @@ final class StoryCluster {
 
     final List<OperatedMachine> machines = new ArrayList<>();
     final Set<OperatedMachine> removed = new LinkedHashSet<>();
+
+    /** The machines that a fault has restarted, in an order that the operator has not chosen. */
+    final Set<OperatedMachine> crashed = new LinkedHashSet<>();
+
     final SimulationContext context;
     final SimulationRandom random;
     final StoryJudge judge;
@@ -155,11 +159,18 @@ final class StoryCluster {
     /** Crashes, pauses and cut links among the running machines, under writes and reads. */
     void disturb() {
         for (int count = random.between(0, 3); count > 0 && !running.isEmpty(); count--) {
-            Machine machine = random.pick(running()).machine();
+            OperatedMachine chosen = random.pick(running());
+            Machine machine = chosen.machine();
             int durationMs = random.between(0, 1_500);
             switch (random.between(0, 3)) {
-                case 0 -> machine.crashFor(durationMs);
-                case 1 -> machine.crashDuringWrite(random.between(1, 5), durationMs);
+                case 0 -> {
+                    crashed.add(chosen);
+                    machine.crashFor(durationMs);
+                }
+                case 1 -> {
+                    crashed.add(chosen);
+                    machine.crashDuringWrite(random.between(1, 5), durationMs);
+                }
                 case 2 -> machine.pause(durationMs);
                 default ->
                     context.network()

@@ -73,11 +73,22 @@ final class StoryEnd {
         SortedMap<Integer, Cause> waits = new TreeMap<>();
         for (OperatedMachine machine : waiting) {
             Cause.of(machine.hindrance())
-                    .filter(cause -> cause.canBeTrue(story, doOthersServe))
+                    .filter(cause -> cause.canBeTrue(story, doOthersServe) || refusesLostMember(machine, waiting))
                     .ifPresent(cause -> waits.put(machine.number(), cause));
         }
         boolean hasRemedy = waiting.isEmpty() || waits.values().stream().anyMatch(Cause::namesRemedy);
         return waits.size() == waiting.size() && hasRemedy ? Optional.of(waits) : Optional.empty();
+    }
+
+    /**
+     * Whether a member refuses a peer for a loss of data that a waiting member confirms. After disks have gone back, a
+     * crash can make such a peer start with files that the cluster has already replaced.
+     */
+    private boolean refusesLostMember(OperatedMachine machine, List<OperatedMachine> waiting) {
+        return story.has(Verb.BACK)
+                && machine.hindrance().contains("is refused, because it has lost its data")
+                && waiting.stream()
+                        .anyMatch(other -> Cause.of(other.hindrance()).equals(Optional.of(Cause.NO_MAJORITY)));
     }
 
     private void carryOutRemedy(Map<Integer, Cause> waits) {

@@ -205,15 +205,19 @@ final class StoryProcedures {
     /**
      * The rescued cluster must have all keys that the survivor has when it is named. If the cluster runs, the writes
      * that it acknowledges after the order must stay too, unless the survivor has a write that the other members lack.
+     * A crash of another member also ends that promise, because the member then waits for the rescue, and the majority
+     * may be gone before the survivor has caught up.
      */
     void rescue(OperatedMachine survivor) {
         cluster.pass(1_500); // an order names a whole second, and comes after the event
         Instant decidedAt = survivor.now().truncatedTo(ChronoUnit.SECONDS);
         List<String> named = cluster.running().contains(survivor) ? List.of() : survivor.keys();
         boolean isServing = !cluster.running().isEmpty();
+        List<String> earlier = judge.acknowledgedKeys();
+        cluster.crashed.clear();
         var order = new OperatedMachine.Rescue(survivor, cluster.members(), decidedAt, () -> {
             if (isServing) {
-                onRescueOfServingCluster(survivor, named);
+                onRescueOfServingCluster(survivor, named, earlier);
             }
         });
         setRestoreFlag(machine -> machine.setRescue(order));
@@ -223,12 +227,16 @@ final class StoryProcedures {
         }
     }
 
-    private void onRescueOfServingCluster(OperatedMachine survivor, List<String> named) {
+    private void onRescueOfServingCluster(OperatedMachine survivor, List<String> named, List<String> earlier) {
         Set<String> onlyOfSurvivor = new TreeSet<>(survivor.keys());
         cluster.members().stream()
                 .filter(other -> other != survivor)
                 .forEach(other -> other.keys().forEach(onlyOfSurvivor::remove));
         Set<String> kept = new TreeSet<>(onlyOfSurvivor.isEmpty() ? judge.acknowledgedKeys() : survivor.keys());
+        if (cluster.crashed.stream().anyMatch(other -> other != survivor)) {
+            Set<String> received = new HashSet<>(survivor.keys());
+            kept.removeIf(key -> !earlier.contains(key) && !received.contains(key));
+        }
         kept.addAll(named);
         judge.onRestore(kept);
         judge.requireNewNumbers();

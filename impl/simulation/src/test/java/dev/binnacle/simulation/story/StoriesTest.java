@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.seeds.Seeds;
+import dev.binnacle.simulation.Simulation;
+import dev.binnacle.simulation.SimulationResult;
 import dev.binnacle.simulation.story.StoryPlayer.Ending;
 import dev.binnacle.spec.invariant.InvariantViolation;
 import java.util.ArrayList;
@@ -106,6 +108,20 @@ class StoriesTest {
         assertThat(play("found 3 auto; snapshot; write; stop; empty 12; rescue 3; serve 123; stop; restore rrr;"
                         + " serve 123; restart 3; restart 1; restart 2"))
                 .isEqualTo(Ending.ALL_SERVE);
+    }
+
+    @Test
+    void a_rescue_may_lack_the_writes_that_a_crash_of_another_member_keeps_from_the_survivor() {
+        SimulationResult result = Simulation.run(1799062000001179L);
+
+        assertThat(result.isOk()).as(result::summary).isTrue();
+    }
+
+    @Test
+    void a_member_may_refuse_a_peer_that_has_gone_back_and_starts_with_replaced_files() {
+        SimulationResult result = Simulation.run(1799062000001495L);
+
+        assertThat(result.isOk()).as(result::summary).isTrue();
     }
 
     @Test
