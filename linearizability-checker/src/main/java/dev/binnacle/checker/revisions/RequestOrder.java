@@ -8,17 +8,21 @@ import dev.binnacle.checker.etcd.Watch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +65,7 @@ final class RequestOrder {
     private final List<Integer> unansweredCompactions = new ArrayList<>();
     private final NavigableSet<Long> compactedRevisions = new TreeSet<>(); // of the compactions that succeeded
     private final Set<OrderedRequests.Fingerprint> deadEnds = new HashSet<>();
+    private @Nullable Map<Long, List<Integer>> usersByLease; // null until a refusal needs an expiry
     private long furthestRevision = 1;
     private int longest = -1;
     private int blocked; // an operation that could not follow the longest order
@@ -251,8 +256,9 @@ final class RequestOrder {
             if (operation == writer) {
                 next = Move.of(entry);
             } else if (operations.error(operation).equals(EtcdResponse.LEASE_NOT_FOUND)) {
-                leasesNeeded(operations.request(operation))
-                        .forEach(lease -> later.add(new Move(entry, lease, RevisionClaims.NONE)));
+                for (long lease : leasesNeeded(operations.request(operation))) {
+                    (isUnused(lease) ? moves : later).add(new Move(entry, lease, RevisionClaims.NONE));
+                }
             } else {
                 (dueRevision(entry) == revision ? moves : later).add(Move.of(entry));
             }
@@ -266,6 +272,52 @@ final class RequestOrder {
         }
         noteProgress(candidates, writer);
         return moves;
+    }
+
+    /**
+     * Whether a lease has no keys, and no remaining request needs it. Its expiry then harms nothing, and must not wait:
+     * a later write can make the refused transaction take its other branch, which the search would notice only much
+     * later.
+     */
+    private boolean isUnused(long lease) {
+        if (keys != null && keys.hasKeys(lease)) {
+            return false;
+        }
+        if (usersByLease == null) {
+            usersByLease = findUsersOfLeases();
+        }
+        List<Integer> users = usersByLease.getOrDefault(lease, List.of());
+        for (int i = users.size() - 1; i >= 0; i--) {
+            if (!ordered.contains(users.get(i))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns the operations that may need each lease to exist. One without a response counts if it may be a writer. */
+    private Map<Long, List<Integer>> findUsersOfLeases() {
+        Set<Integer> allWriters = LongStream.rangeClosed(claims.first() + 1, claims.last())
+                .mapToObj(this::writerOf)
+                .collect(Collectors.toSet());
+        Map<Long, List<Integer>> users = new HashMap<>();
+        for (int operation = 0; operation < operations.size(); operation++) {
+            EtcdRequest request = operations.request(operation);
+            Collection<Long> needed;
+            if (operations.response(operation) == null) {
+                needed = keys == null || allWriters.contains(operation) ? leasesNamed(request) : List.of();
+            } else if (operations.error(operation).equals(EtcdResponse.LEASE_NOT_FOUND)) {
+                needed = List.of();
+            } else {
+                needed = request instanceof EtcdRequest.Txn
+                        ? leasesOf(operations.stepsTaken(operation))
+                        : leasesNamed(request);
+            }
+            for (long lease : needed) {
+                users.computeIfAbsent(lease, any -> new ArrayList<>()).add(operation);
+            }
+        }
+        return users;
     }
 
     /** No response shows a revision after the last one, but a refusal may depend on it. */
