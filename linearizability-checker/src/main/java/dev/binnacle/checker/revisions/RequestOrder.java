@@ -295,7 +295,7 @@ final class RequestOrder {
         return true;
     }
 
-    /** Returns the operations that may need each lease to exist. One without a response counts if it may be a writer. */
+    /** Returns the operations that may need each lease. One without a response counts if it may be a writer. */
     private Map<Long, List<Integer>> findUsersOfLeases() {
         Set<Integer> allWriters = LongStream.rangeClosed(claims.first() + 1, claims.last())
                 .mapToObj(this::writerOf)
