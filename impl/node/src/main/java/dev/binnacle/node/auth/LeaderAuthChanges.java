@@ -107,13 +107,22 @@ final class LeaderAuthChanges implements StoreObserver {
 
     @Override
     public void applied(Command command, StoreResponse response) {
-        if (command instanceof AuthCommand) {
+        if (command instanceof AuthCommand && !lacksCaller(command, response)) {
             // The entry could be an equal change of another caller if it were from a later term.
             proposed.removeIf(
                     request -> node.state().isLeaderIn(term)
                             && Arrays.equals(request.effect, CommandCodec.encode(command)),
                     request -> finish(request, response, null));
         }
+    }
+
+    /**
+     * A member that had not yet applied the enabling of authentication has proposed such an entry, so it is never the
+     * awaited one. The store gives the same error for a new user without a name, whoever the caller is.
+     */
+    private static boolean lacksCaller(Command command, StoreResponse response) {
+        return response.result().equals(new Result.Refused(StoreError.USER_EMPTY))
+                && !(command instanceof AuthCommand.AddUser add && add.name().isEmpty());
     }
 
     @Override

@@ -80,6 +80,26 @@ class AuthChangesTest {
     }
 
     @Test
+    void an_equal_change_without_a_caller_does_not_answer_the_proposed_one() {
+        var change = send(new AuthCommand.AddRole("other"));
+        node.serveReads();
+
+        node.apply(new AuthCommand.AddRole("other"));
+        serve();
+
+        assertThat(change.value().result()).isEqualTo(new Result.Done());
+    }
+
+    @Test
+    void a_new_user_without_a_name_is_refused() {
+        var change = send(new AuthCommand.AddUser("", new byte[0], false));
+
+        serve();
+
+        assertThat(change.value().result()).isEqualTo(new Result.Refused(StoreError.USER_EMPTY));
+    }
+
+    @Test
     void a_leader_that_was_replaced_meanwhile_proposes_nothing() {
         var change = send(newPassword(1));
 
