@@ -120,11 +120,14 @@ final class FollowerProgress {
         return hasAdvanced;
     }
 
-    /** Whether a rejection of {@code index} still applies. A delayed one may concern entries that match by now. */
+    /**
+     * Whether a request of the present phase, which is not yet acknowledged, can have named {@code index} as its
+     * previous entry. Any other rejection is delayed, and the entries that it asks for have been sent again already.
+     */
     boolean isCurrentRejection(long index) {
         return switch (phase) {
             case PROBE -> index == nextIndex - 1;
-            case REPLICATE -> index > matchIndex;
+            case REPLICATE -> index > matchIndex && (index == nextIndex - 1 || inflights.contains(index));
             case SNAPSHOT -> false;
         };
     }

@@ -30,6 +30,16 @@ final class Inflights {
         }
     }
 
+    /** Whether one of the requests ends with the entry at {@code index}. */
+    boolean contains(long index) {
+        for (int i = 0; i < count; i++) {
+            if (lastIndexes[(head + i) % lastIndexes.length] == index) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     void clear() {
         head = 0;
         count = 0;

@@ -93,6 +93,21 @@ class ReplicatorTest {
     }
 
     @Test
+    void a_delayed_rejection_does_not_repeat_entries_that_were_sent_again() {
+        SteppedCore leader = SteppedCore.leader(limits(9, 1000, 100_000));
+        leader.isDiskPaused = true;
+        leader.propose(6);
+        leader.propose(6);
+        leader.propose(6);
+        assertThat(leader.receive(rejected(12, 11))).containsExactly("append 11+3");
+        assertThat(leader.receive(appendAccepted(2, 2, 11))).containsExactly("append 11+3");
+
+        assertThat(leader.receive(rejected(13, 11))).isEmpty();
+        assertThat(leader.propose(6)).containsExactly("append 14+1");
+        assertThat(leader.receive(rejected(14, 11))).containsExactly("append 11+4");
+    }
+
+    @Test
     void a_rejection_leads_back_to_its_hint_and_a_repeated_one_nowhere() {
         SteppedCore leader = SteppedCore.leader(TestNode.LIMITS);
         leader.propose(6, 6, 6);
