@@ -70,4 +70,9 @@ public interface PeerHandler {
     default boolean readsStamps(byte[] introduction) {
         return false;
     }
+
+    /** Whether the member with this introduction knows frames with a checksum of their length. */
+    default boolean checksLengths(byte[] introduction) {
+        return false;
+    }
 }

@@ -119,6 +119,13 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
     }
 
     @Override
+    public boolean checksLengths(byte[] introduction) {
+        return Introduction.decode(introduction)
+                .filter(Introduction::checksLengths)
+                .isPresent();
+    }
+
+    @Override
     public Optional<Executor> admissionExecutor(long memberId, byte[] introduction) {
         return admission.isFirstContact(memberId, introduction) ? Optional.of(fileWorker) : Optional.empty();
     }

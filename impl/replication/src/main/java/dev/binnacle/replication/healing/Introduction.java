@@ -4,6 +4,7 @@ import dev.binnacle.raft.ServerIds;
 import dev.binnacle.replication.config.Release;
 import dev.binnacle.replication.lineage.Lineage;
 import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
+import dev.binnacle.statemachine.codec.CommandReader;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param history the restore id of the sender's cluster; 0 if its release sends none
  * @param release of the sender; unknown if it sends none
  * @param lineage of the sender's log; null from a release that neither sends nor reads stamps
+ * @param checksLengths whether the sender knows frames with a checksum of their length; it needs a lineage
  */
 record Introduction(
         KnownDataDir own,
@@ -29,13 +31,15 @@ record Introduction(
         String peerUrl,
         long history,
         Release release,
-        @Nullable Lineage lineage) {
+        @Nullable Lineage lineage,
+        boolean checksLengths) {
     private static final int URL_BYTES_MAX = 400;
+    private static final byte CHECKS_LENGTHS = 1; // a bit of the byte after the lineage
     private static final int FIXED_BYTES = 2 * (Integer.BYTES + Long.BYTES + 1) + Short.BYTES;
 
     /** Stands for the empty introduction of a release whose data dirs have no id. */
     private static final Introduction OF_EARLIER_RELEASE = new Introduction(
-            new KnownDataDir(0, 0), false, new KnownDataDir(0, 0), false, "", 0, Release.UNKNOWN, null);
+            new KnownDataDir(0, 0), false, new KnownDataDir(0, 0), false, "", 0, Release.UNKNOWN, null, false);
 
     long serverIdOf(long memberId) {
         return ServerIds.of(memberId, own.generation());
@@ -43,11 +47,18 @@ record Introduction(
 
     byte[] encode() {
         byte[] terms = lineage == null ? new byte[0] : lineage.encode();
+        byte[] features = checksLengths ? new byte[] {CHECKS_LENGTHS} : new byte[0];
         byte[] url = peerUrl.length() <= URL_BYTES_MAX ? peerUrl.getBytes(StandardCharsets.US_ASCII) : new byte[0];
         byte[] version = release.version().getBytes(StandardCharsets.US_ASCII);
         byte[] commit = release.commit().getBytes(StandardCharsets.US_ASCII);
-        return ByteBuffer.allocate(
-                        FIXED_BYTES + url.length + Long.BYTES + 2 + version.length + commit.length + terms.length)
+        return ByteBuffer.allocate(FIXED_BYTES
+                        + url.length
+                        + Long.BYTES
+                        + 2
+                        + version.length
+                        + commit.length
+                        + terms.length
+                        + features.length)
                 .putInt(own.generation())
                 .putLong(own.id())
                 .put((byte) (isNew ? 1 : 0))
@@ -62,6 +73,7 @@ record Introduction(
                 .put((byte) commit.length)
                 .put(commit)
                 .put(terms)
+                .put(features)
                 .array();
     }
 
@@ -77,6 +89,10 @@ record Introduction(
             return Optional.empty();
         }
         ByteBuffer names = ByteBuffer.wrap(bytes).position(Math.min(bytes.length, FIXED_BYTES + urlBytes + Long.BYTES));
+        Release release = new Release(nextText(names), nextText(names));
+        CommandReader rest = new CommandReader(bytes, names.position());
+        Lineage lineage = Lineage.read(rest).orElse(null);
+        boolean checksLengths = lineage != null && !rest.isAtEnd() && (rest.rawByte() & CHECKS_LENGTHS) != 0;
         return Optional.of(new Introduction(
                 new KnownDataDir(in.getInt(), in.getLong()),
                 in.get() != 0,
@@ -84,8 +100,9 @@ record Introduction(
                 in.get() != 0,
                 new String(bytes, FIXED_BYTES, urlBytes, StandardCharsets.US_ASCII),
                 restBytes == 0 ? 0 : in.getLong(FIXED_BYTES + urlBytes),
-                new Release(nextText(names), nextText(names)),
-                Lineage.decode(bytes, names.position()).orElse(null)));
+                release,
+                lineage,
+                checksLengths));
     }
 
     /** Reads a byte with a length, and the text. Returns an empty text if it is missing or cut off. */

@@ -76,7 +76,8 @@ public final class PeerAdmission {
                         ownUrl.toASCIIString(),
                         record.history(),
                         release,
-                        lineage)
+                        lineage,
+                        true)
                 .encode();
     }
 

@@ -168,11 +168,15 @@ public record Lineage(List<TermSpan> spans, long commitIndex) {
 
     /** Returns nothing if the bytes end at {@code offset}, as those of earlier releases do, or are malformed. */
     public static Optional<Lineage> decode(byte[] bytes, int offset) {
-        if (offset >= bytes.length) {
+        return read(new CommandReader(bytes, Math.min(offset, bytes.length)));
+    }
+
+    /** As {@link #decode}. The reader then stands behind the lineage. */
+    public static Optional<Lineage> read(CommandReader in) {
+        if (in.isAtEnd()) {
             return Optional.empty();
         }
         try {
-            CommandReader in = new CommandReader(bytes, offset);
             long commitIndex = in.number();
             return Optional.of(new Lineage(in.list(() -> readSpan(in)), commitIndex));
         } catch (IllegalArgumentException e) {

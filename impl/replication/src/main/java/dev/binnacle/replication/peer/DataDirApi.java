@@ -27,6 +27,11 @@ public interface DataDirApi {
         return false;
     }
 
+    /** As {@link dev.binnacle.transport.PeerHandler#checksLengths}. */
+    default boolean checksLengths(byte[] introduction) {
+        return false;
+    }
+
     /** Whether the core may get a message with this stamp. Consensus thread only. */
     default boolean passes(Message message, byte[] stamp) {
         return true;

@@ -123,4 +123,9 @@ public final class PeerRequestHandler implements PeerHandler {
     public boolean readsStamps(byte[] introduction) {
         return dataDirs.readsStamps(introduction);
     }
+
+    @Override
+    public boolean checksLengths(byte[] introduction) {
+        return dataDirs.checksLengths(introduction);
+    }
 }

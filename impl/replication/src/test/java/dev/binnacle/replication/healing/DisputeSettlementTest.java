@@ -68,7 +68,8 @@ class DisputeSettlementTest {
                         Members.peerUrl(2).toString(),
                         0,
                         Release.CURRENT,
-                        OTHER)
+                        OTHER,
+                        true)
                 .encode();
     }
 

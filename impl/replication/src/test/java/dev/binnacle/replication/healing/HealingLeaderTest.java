@@ -21,6 +21,7 @@ import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.statemachine.request.RequestFailure;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -68,7 +69,8 @@ class HealingLeaderTest {
                 url,
                 history,
                 new Release("9.1.0", "1a2b3c4d"),
-                null);
+                null,
+                false);
         return healing.dataDirs().admits(memberId, introduction.encode());
     }
 
@@ -172,7 +174,19 @@ class HealingLeaderTest {
                         "http://127.0.0.1:2380",
                         HISTORY,
                         Release.CURRENT,
-                        Lineage.UNKNOWN));
+                        Lineage.UNKNOWN,
+                        true));
+    }
+
+    @Test
+    void only_an_introduction_with_the_byte_after_its_lineage_offers_checksums_of_lengths() {
+        byte[] own = healing.dataDirs().introductionFor(2);
+        byte[] ofPreviousRelease = Arrays.copyOf(own, own.length - 1);
+
+        assertThat(healing.dataDirs().checksLengths(own)).isTrue();
+        assertThat(healing.dataDirs().checksLengths(ofPreviousRelease)).isFalse();
+        assertThat(healing.dataDirs().readsStamps(ofPreviousRelease)).isTrue();
+        assertThat(healing.dataDirs().checksLengths(new byte[0])).isFalse();
     }
 
     @Test

@@ -136,6 +136,7 @@ class PeerAdmissionTest {
     void an_introduction_that_ends_before_the_name_of_the_release_is_refused() {
         byte[] whole = former.admission.introductionFor(1, Release.CURRENT, Lineage.UNKNOWN);
         int namesStart = whole.length
+                - 1 // the features
                 - Lineage.UNKNOWN.encode().length
                 - 2
                 - Release.CURRENT.version().length()

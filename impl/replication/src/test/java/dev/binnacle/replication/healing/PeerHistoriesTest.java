@@ -47,7 +47,7 @@ class PeerHistoriesTest {
 
     /** Of member 2, which knows member 1 as {@code expected}. */
     private static byte[] introduction(KnownDataDir expected, long history) {
-        return new Introduction(PEER, false, expected, false, URL, history, RELEASE, null).encode();
+        return new Introduction(PEER, false, expected, false, URL, history, RELEASE, null, false).encode();
     }
 
     private List<String> evidence() {
@@ -172,8 +172,8 @@ class PeerHistoriesTest {
         PeerAdmission admission = admission(Origin.EMPTY, 0, 0);
 
         for (long id : List.of(0x22L, 0x23L)) {
-            byte[] bytes =
-                    new Introduction(new KnownDataDir(1, id), true, UNKNOWN, false, URL, 0, RELEASE, null).encode();
+            byte[] bytes = new Introduction(new KnownDataDir(1, id), true, UNKNOWN, false, URL, 0, RELEASE, null, false)
+                    .encode();
             assertThat(admission.admits(2, bytes)).isEqualTo(id == 0x22);
         }
     }
@@ -208,24 +208,25 @@ class PeerHistoriesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "no url", "ftp://127.0.0.2:2380"})
     void an_invalid_url_in_an_introduction_is_not_used(String url) {
-        assertThat(PeerAdmission.urlsOf(new Introduction(PEER, false, UNKNOWN, false, url, 0, RELEASE, null)))
+        assertThat(PeerAdmission.urlsOf(new Introduction(PEER, false, UNKNOWN, false, url, 0, RELEASE, null, false)))
                 .isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource({"0, 0", "400, 400", "401, 0"})
     void an_introduction_leaves_out_a_url_of_more_than_400_bytes(int length, int sentLength) {
-        byte[] bytes = new Introduction(PEER, true, OTHER, false, "u".repeat(length), 77, RELEASE, null).encode();
+        byte[] bytes =
+                new Introduction(PEER, true, OTHER, false, "u".repeat(length), 77, RELEASE, null, false).encode();
 
         assertThat(Introduction.decode(bytes))
-                .contains(new Introduction(PEER, true, OTHER, false, "u".repeat(sentLength), 77, RELEASE, null));
+                .contains(new Introduction(PEER, true, OTHER, false, "u".repeat(sentLength), 77, RELEASE, null, false));
     }
 
     @ParameterizedTest
     @CsvSource({"28, 0", "36, 77", "39, 77", "51, 77", "60, 77"})
     void the_introduction_of_another_release_may_lack_the_history_and_the_release_or_have_more_fields(
             int length, long history) {
-        byte[] bytes = new Introduction(PEER, false, OTHER, true, "", 77, RELEASE, null).encode();
+        byte[] bytes = new Introduction(PEER, false, OTHER, true, "", 77, RELEASE, null, false).encode();
 
         assertThat(Introduction.decode(Arrays.copyOf(bytes, length)))
                 .contains(new Introduction(
@@ -236,6 +237,7 @@ class PeerHistoriesTest {
                         "",
                         history,
                         length < 50 ? Release.UNKNOWN : RELEASE,
-                        length < 60 ? null : Lineage.UNKNOWN));
+                        length < 60 ? null : Lineage.UNKNOWN,
+                        false));
     }
 }

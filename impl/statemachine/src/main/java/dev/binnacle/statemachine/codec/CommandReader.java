@@ -25,6 +25,10 @@ public final class CommandReader {
         }
     }
 
+    public boolean isAtEnd() {
+        return position == input.length;
+    }
+
     public int rawByte() {
         if (position == input.length) {
             throw new IllegalArgumentException("the command is truncated at byte " + position);

@@ -42,26 +42,28 @@ public abstract class FrameDecoder extends ByteToMessageDecoder {
     }
 
     private void decodeFrame(ChannelHandlerContext context, ByteBuf in) throws FrameException {
-        if (in.readableBytes() < FrameEncoder.LENGTH_BYTES) {
+        int prefixBytes = encoder.prefixBytes();
+        if (in.readableBytes() < prefixBytes) {
             return;
         }
         int start = in.readerIndex();
+        if (encoder.isLengthDamaged(in, start)) {
+            throw new FrameException("a frame whose length has a wrong checksum");
+        }
         int length = in.getInt(start);
         if (length < FrameEncoder.CHECKSUM_BYTES + FrameEncoder.TYPE_BYTES || length > frameBytesMax) {
             throw new FrameException(
                     "a frame of " + Integer.toUnsignedString(length) + " bytes; the limit is " + frameBytesMax);
         }
-        if (in.readableBytes() < FrameEncoder.LENGTH_BYTES + length) {
+        if (in.readableBytes() < prefixBytes + length) {
             return;
         }
         int checkedBytes = length - FrameEncoder.CHECKSUM_BYTES;
-        int checksum = in.getInt(start + FrameEncoder.LENGTH_BYTES);
-        if (checksum
-                != encoder.checksum(
-                        in, start + FrameEncoder.LENGTH_BYTES + FrameEncoder.CHECKSUM_BYTES, checkedBytes)) {
+        int checksum = in.getInt(start + prefixBytes);
+        if (checksum != encoder.checksum(in, start + prefixBytes + FrameEncoder.CHECKSUM_BYTES, checkedBytes)) {
             throw new FrameException("a frame of " + length + " bytes with a wrong checksum");
         }
-        in.skipBytes(FrameEncoder.LENGTH_BYTES + FrameEncoder.CHECKSUM_BYTES);
+        in.skipBytes(prefixBytes + FrameEncoder.CHECKSUM_BYTES);
         FrameType type = FrameType.fromCode(in.readUnsignedByte());
         onFrame(context, type, in.readSlice(checkedBytes - FrameEncoder.TYPE_BYTES));
     }

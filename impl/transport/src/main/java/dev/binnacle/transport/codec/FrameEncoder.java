@@ -9,16 +9,35 @@ import java.util.zip.CRC32C;
  * and the body. The checksum is needed because the data goes into a replicated log, and TCP's own checksum misses about
  * one damaged segment in 65,536.
  *
+ * <p>After {@link #checkLengths}, a CRC32C of the length (4 bytes) follows the length, which does not count it. Without
+ * that, a receiver takes a damaged length for a large frame, and waits for its end while it delivers nothing.
+ *
  * <p>Not thread-safe.
  */
 public final class FrameEncoder {
-    public static final int LENGTH_BYTES = 4;
+    static final int LENGTH_BYTES = 4;
     static final int CHECKSUM_BYTES = 4;
     static final int TYPE_BYTES = 1;
-    /** Size of a frame without its body. */
+    /** Size of a frame of the handshake without its body. */
     public static final int OVERHEAD_BYTES = LENGTH_BYTES + CHECKSUM_BYTES + TYPE_BYTES;
 
     private final CRC32C checksum = new CRC32C();
+    private boolean checksLengths;
+
+    /** Applies to all later frames of the connection, in both directions. */
+    public void checkLengths() {
+        checksLengths = true;
+    }
+
+    /** The bytes at the start of a frame that its length does not count. */
+    public int prefixBytes() {
+        return checksLengths ? LENGTH_BYTES + CHECKSUM_BYTES : LENGTH_BYTES;
+    }
+
+    /** Size of a frame without its body. */
+    public int overheadBytes() {
+        return prefixBytes() + CHECKSUM_BYTES + TYPE_BYTES;
+    }
 
     /**
      * Reserves space for the frame's header. The caller then writes the body and calls {@link #endFrame}.
@@ -27,17 +46,24 @@ public final class FrameEncoder {
      */
     public int beginFrame(ByteBuf out, FrameType type) {
         int start = out.writerIndex();
-        out.writeZero(LENGTH_BYTES + CHECKSUM_BYTES);
+        out.writeZero(prefixBytes() + CHECKSUM_BYTES);
         out.writeByte(type.ordinal());
         return start;
     }
 
     /** Writes the header of the frame from {@code start} to the writer index of {@code out}. */
     public void endFrame(ByteBuf out, int start) {
-        int sumFrom = start + LENGTH_BYTES + CHECKSUM_BYTES;
+        int sumFrom = start + prefixBytes() + CHECKSUM_BYTES;
         int sumBytes = out.writerIndex() - sumFrom;
         out.setInt(start, CHECKSUM_BYTES + sumBytes);
-        out.setInt(start + LENGTH_BYTES, checksum(out, sumFrom, sumBytes));
+        if (checksLengths) {
+            out.setInt(start + LENGTH_BYTES, checksum(out, start, LENGTH_BYTES));
+        }
+        out.setInt(start + prefixBytes(), checksum(out, sumFrom, sumBytes));
+    }
+
+    boolean isLengthDamaged(ByteBuf in, int start) {
+        return checksLengths && in.getInt(start + LENGTH_BYTES) != checksum(in, start, LENGTH_BYTES);
     }
 
     int checksum(ByteBuf in, int index, int length) {

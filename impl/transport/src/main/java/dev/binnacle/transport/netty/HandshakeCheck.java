@@ -33,6 +33,11 @@ public final class HandshakeCheck {
                 : reply.refusal();
     }
 
+    /** Whether the frames after this handshake have a checksum of their length. Both ends decide alike. */
+    static boolean checksLengths(Hello hello, HelloReply reply, PeerHandler handler) {
+        return handler.checksLengths(hello.introduction()) && handler.checksLengths(reply.introduction());
+    }
+
     /** Returns the reason to refuse {@code hello}, or null to accept it. */
     private static @Nullable HandshakeRefusal refusalOf(
             Hello hello, long clusterId, long memberId, PeerHandler handler) {

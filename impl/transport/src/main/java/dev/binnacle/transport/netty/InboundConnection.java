@@ -51,7 +51,7 @@ final class InboundConnection extends FrameDecoder {
     @Override
     public void onFrame(ChannelHandlerContext frameContext, FrameType type, ByteBuf body) throws FrameException {
         if (counters != null) {
-            counters.receivedBytes.addAndGet(body.readableBytes() + FrameEncoder.OVERHEAD_BYTES);
+            counters.receivedBytes.addAndGet(body.readableBytes() + encoder.overheadBytes());
         }
         if (!isHandshakeDone) {
             handleHello(frameContext, type, body);
@@ -136,6 +136,9 @@ final class InboundConnection extends FrameDecoder {
         }
         setFrameBytesMax(transportContext.config.limits().frameBytesMax());
         send(frameContext, FrameType.HELLO_REPLY, reply::write);
+        if (HandshakeCheck.checksLengths(hello, reply, transportContext.handler)) {
+            encoder.checkLengths();
+        }
     }
 
     private Message readMessage(ByteBuf body) throws FrameException {

@@ -4,7 +4,6 @@ import dev.binnacle.transport.ConnectionFailure;
 import dev.binnacle.transport.ConnectionFailure.Kind;
 import dev.binnacle.transport.HandshakeRefusal;
 import dev.binnacle.transport.codec.FrameDecoder;
-import dev.binnacle.transport.codec.FrameEncoder;
 import dev.binnacle.transport.codec.FrameException;
 import dev.binnacle.transport.codec.FrameType;
 import dev.binnacle.transport.codec.Hello;
@@ -107,7 +106,7 @@ final class OutboundConnection extends FrameDecoder {
     /** Returns the time that the pong will carry. */
     long ping() {
         long sentNs = transportContext.nowNs();
-        ByteBuf out = channel().alloc().ioBuffer(FrameEncoder.OVERHEAD_BYTES + Long.BYTES);
+        ByteBuf out = channel().alloc().ioBuffer(encoder.overheadBytes() + Long.BYTES);
         int start = encoder.beginFrame(out, FrameType.PING);
         out.writeLong(sentNs);
         encoder.endFrame(out, start);
@@ -157,7 +156,7 @@ final class OutboundConnection extends FrameDecoder {
 
     @Override
     public void onFrame(ChannelHandlerContext context, FrameType type, ByteBuf body) throws FrameException {
-        listener.onReceived(body.readableBytes() + FrameEncoder.OVERHEAD_BYTES);
+        listener.onReceived(body.readableBytes() + encoder.overheadBytes());
         if (!isReady) {
             handleHelloReply(type, body);
             return;
@@ -212,6 +211,9 @@ final class OutboundConnection extends FrameDecoder {
         } else {
             isReady = true;
             carriesStamps = transportContext.handler.readsStamps(reply.introduction());
+            if (HandshakeCheck.checksLengths(hello, reply, transportContext.handler)) {
+                encoder.checkLengths();
+            }
             setFrameBytesMax(transportContext.config.limits().frameBytesMax());
             listener.onReady(this);
         }

@@ -6,7 +6,6 @@ import dev.binnacle.transport.Backlog;
 import dev.binnacle.transport.ConnectionFailure;
 import dev.binnacle.transport.HandshakeRefusal;
 import dev.binnacle.transport.TransportConfig;
-import dev.binnacle.transport.codec.FrameEncoder;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
@@ -218,7 +217,7 @@ final class PeerChannel implements OutboundConnection.Listener {
     private void append(OutboundFrame frame, OutboundConnection current, ByteBuf batch) {
         int start = batch.writerIndex();
         frame.encode(current, batch);
-        int frameBytes = batch.writerIndex() - start - FrameEncoder.LENGTH_BYTES;
+        int frameBytes = batch.writerIndex() - start - current.encoder.prefixBytes();
         if (frameBytes > transportContext.config.limits().frameBytesMax()) {
             batch.writerIndex(start);
             transportContext.rateLimitedLogger.warn(
