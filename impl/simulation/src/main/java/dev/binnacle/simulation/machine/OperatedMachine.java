@@ -138,6 +138,16 @@ public final class OperatedMachine {
         listed = members.stream().map(OperatedMachine::number).toList();
     }
 
+    /** Whether it would ask no peer if it were empty. */
+    public boolean listsOnlyItself() {
+        return listed.equals(List.of(number()));
+    }
+
+    /** Whether it knows no other member. Only while it {@link #acceptsCalls}. */
+    public boolean isAlone() {
+        return machine.clientPort().view().members().size() <= 1;
+    }
+
     public void setRescue(Rescue order) {
         setInitialData(order.flags.computeIfAbsent(
                 number(),

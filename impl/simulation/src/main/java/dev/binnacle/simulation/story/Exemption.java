@@ -23,7 +23,9 @@ public enum Exemption {
     /** No story has this case, because the client of the stories reads only linearizably. */
     EARLY_READ,
     /** An emptied member without the state auto starts beside peers of which none has heard of it. */
-    NO_WITNESS;
+    NO_WITNESS,
+    /** An emptied member lists only itself. Under faults, the judge ignores its answers until it knows its peers. */
+    OWN_CLUSTER;
 
     /**
      * The case that allows this story to lose writes, if there is one.

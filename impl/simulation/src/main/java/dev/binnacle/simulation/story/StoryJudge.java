@@ -33,6 +33,7 @@ final class StoryJudge {
             .build();
 
     private final EventQueue events;
+    private final Set<OperatedMachine> unreached = new HashSet<>();
     private Period period = new Period();
     private Set<OperatedMachine> served = new HashSet<>();
     private int writeCount;
@@ -67,6 +68,18 @@ final class StoryJudge {
     /** A leader that has run through the event may show writes that no majority has, until it commits another one. */
     void ignoreReadsUntilNextWrite() {
         period.judgesReads = false;
+    }
+
+    /** {@link Exemption#OWN_CLUSTER}: this machine gets requests, but its answers count only once it has healed. */
+    void ignoreWhileAlone(OperatedMachine machine) {
+        unreached.add(machine);
+    }
+
+    private boolean isIgnored(OperatedMachine machine) {
+        if (unreached.contains(machine) && !machine.isAlone()) {
+            unreached.remove(machine);
+        }
+        return unreached.contains(machine);
     }
 
     /** These keys must stay too. */
@@ -116,6 +129,10 @@ final class StoryJudge {
         Set<OperatedMachine> round = served;
         PutRequest put =
                 PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
+        if (isIgnored(machine)) {
+            machine.call(KVGrpc.getPutMethod(), put, response -> {});
+            return;
+        }
         machine.call(KVGrpc.getPutMethod(), put, response -> {
             long revision = response.getHeader().getRevision();
             see(machine, asked, response.getHeader());
@@ -136,6 +153,9 @@ final class StoryJudge {
     }
 
     void read(OperatedMachine machine, Runnable onAnswer) {
+        if (isIgnored(machine)) {
+            return;
+        }
         Period asked = period;
         boolean isJudged = asked.judgesReads;
         int earlierCount = asked.acknowledged.size();

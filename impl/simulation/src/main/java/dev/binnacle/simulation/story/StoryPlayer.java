@@ -152,7 +152,7 @@ public final class StoryPlayer {
             case RESTORE -> operator.restore(step);
             case INITIAL_RESTORE -> operator.restoreByFlag();
             case MOVE -> cluster.members().forEach(OperatedMachine::moveFromEtcd);
-            case EMPTY -> operator.empty(machinesOf(step));
+            case EMPTY -> empty(machinesOf(step));
             case FORGET -> machinesOf(step).forEach(operator::loseMarks);
             case RESCUE -> operator.rescue(machineOf(step));
             case UNFLAG, REFLAG -> operator.showRestoreFlag(step.verb() == Story.Verb.REFLAG);
@@ -178,6 +178,13 @@ public final class StoryPlayer {
             cluster.disturb();
         }
         return machines;
+    }
+
+    private void empty(List<OperatedMachine> machines) {
+        operator.empty(machines);
+        if (hasFaults && 2 * machines.size() <= cluster.members().size()) {
+            machines.stream().filter(OperatedMachine::listsOnlyItself).forEach(judge::ignoreWhileAlone);
+        }
     }
 
     private void found() {

@@ -125,6 +125,13 @@ class StoriesTest {
     }
 
     @Test
+    void an_emptied_member_that_lists_only_itself_may_serve_alone_while_faults_keep_its_peers_away() {
+        SimulationResult result = Simulation.run(1799066000001112L);
+
+        assertThat(result.isOk()).as(result::summary).isTrue();
+    }
+
+    @Test
     void a_rescue_of_a_serving_cluster_keeps_the_writes_that_are_newer_than_its_order() {
         assertThat(play("found 3 auto; write; rescue 1; restart 1; restart 2; restart 3; serve 123"))
                 .isEqualTo(Ending.ALL_SERVE);
