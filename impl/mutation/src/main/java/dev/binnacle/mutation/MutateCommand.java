@@ -42,9 +42,11 @@ public final class MutateCommand extends Subcommand {
 
     @Option(
             names = "--module",
-            paramLabel = "<name>",
-            description = "Draw only from this module, and fail below its minimum in " + MinimumScores.FILE + ".")
-    private String module = "";
+            paramLabel = "<name>[=<n>]",
+            split = ",",
+            description = "Draw a sample from each of these modules, and fail if one is below its minimum in "
+                    + MinimumScores.FILE + ". A number takes the place of --sample.")
+    private List<String> modules = List.of();
 
     @Option(
             names = "--runs",
@@ -84,15 +86,22 @@ public final class MutateCommand extends Subcommand {
             throw usageError("--sample, --runs and --tries must be positive, and --sample at most " + Probes.COUNT_MAX);
         }
         Set<String> equivalent;
+        List<ModuleSample> chosen;
         try {
             equivalent = EquivalentMutants.parse(Files.readString(root.resolve(EquivalentMutants.FILE)));
-            selectModule();
+            chosen = ModuleSample.parse(
+                    modules, mutantCount, MinimumScores.parse(Files.readString(root.resolve(MinimumScores.FILE))));
         } catch (IllegalArgumentException e) {
             throw usageError(String.valueOf(e.getMessage()));
         }
+        if (!chosen.isEmpty() && !only.pattern().isEmpty()) {
+            throw usageError("a minimum holds for a whole module; give either --module or --only");
+        }
         List<GeneratedMutant> all = new MutantGenerator().all(root);
-        List<GeneratedMutant> matching =
-                all.stream().filter(mutant -> only.matcher(mutant.id()).find()).toList();
+        List<GeneratedMutant> matching = all.stream()
+                .filter(mutant -> only.matcher(mutant.id()).find())
+                .filter(mutant -> chosen.isEmpty() || chosen.stream().anyMatch(module -> module.has(mutant)))
+                .toList();
         if (matching.isEmpty()) {
             throw usageError("--only matches no mutant; --list prints their ids");
         }
@@ -100,30 +109,21 @@ public final class MutateCommand extends Subcommand {
         equivalent.stream()
                 .filter(id -> !ids.contains(id))
                 .forEach(id -> err().println("no longer exists; delete it from " + EquivalentMutants.FILE + ": " + id));
-        List<GeneratedMutant> sample = MutantGenerator.sample(matching, seed, mutantCount);
+        List<GeneratedMutant> sample = chosen.isEmpty()
+                ? MutantGenerator.sample(matching, seed, mutantCount)
+                : chosen.stream()
+                        .flatMap(module -> module.draw(all, seed).stream())
+                        .toList();
         if (isListing) {
             sample.forEach(mutant -> out().println(mutant.id() + "\t" + mutant.description()));
             return ExitCodes.SUCCESS;
         }
-        return measure(sample, matching.size(), equivalent);
+        return measure(sample, matching.size(), equivalent, chosen);
     }
 
-    private void selectModule() throws IOException {
-        if (module.isEmpty()) {
-            return;
-        }
-        Map<String, Integer> minimums = MinimumScores.parse(Files.readString(root.resolve(MinimumScores.FILE)));
-        Integer minimum = minimums.get(module);
-        if (minimum == null) {
-            throw new IllegalArgumentException("--module must be one of " + minimums.keySet());
-        } else if (!only.pattern().isEmpty()) {
-            throw new IllegalArgumentException("a minimum holds for a whole module; give either --module or --only");
-        }
-        only = Pattern.compile("^" + module + "/");
-        totalPercentMin = Math.max(totalPercentMin, minimum);
-    }
-
-    private int measure(List<GeneratedMutant> sample, int populationCount, Set<String> equivalent) throws IOException {
+    private int measure(
+            List<GeneratedMutant> sample, int populationCount, Set<String> equivalent, List<ModuleSample> chosen)
+            throws IOException {
         Path folder = Files.createDirectories(root.resolve("target/mutation-score/" + fingerprint(sample)));
         err().println("results: " + folder);
         SampleRun run = new SampleRun(root, folder, sample, err());
@@ -148,6 +148,7 @@ public final class MutateCommand extends Subcommand {
         out().println(report);
         out().println("each mutant: " + folder.resolve("mutants.tsv"));
         List<String> problems = problems(score, run.failingChecks());
+        chosen.forEach(module -> module.shortfall(score).ifPresent(problems::add));
         problems.forEach(out()::println);
         return problems.isEmpty() ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
     }

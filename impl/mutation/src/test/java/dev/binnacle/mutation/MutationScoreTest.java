@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,31 @@ class MutationScoreTest {
                 new MutationScore.Row(mutant, SURVIVED, SURVIVED, true)));
 
         assertThat(score.tables()).contains("| mutation | 5 | 1 | 3 | 1 (25.0 %) | 3 (75.0 %) |");
+    }
+
+    @Test
+    void a_module_is_judged_only_by_its_own_mutants() throws IOException {
+        GeneratedMutant mutant = MutantGeneratorTest.exampleMutants().get(0);
+        MutationScore half = new MutationScore(List.of(
+                new MutationScore.Row(mutant, DETECTED, SURVIVED, false),
+                new MutationScore.Row(mutant, SURVIVED, SURVIVED, false)));
+
+        assertThat(new ModuleSample("mutation", 2, 50).shortfall(half)).isEmpty();
+        assertThat(new ModuleSample("mutation", 2, 51).shortfall(half).orElseThrow())
+                .startsWith("in mutation,");
+        assertThat(new ModuleSample("mut", 2, 51).has(mutant)).isFalse();
+    }
+
+    @Test
+    void each_module_is_named_once_and_may_have_a_size_of_its_own() {
+        Map<String, Integer> minimums = Map.of("raft", 86, "wal", 73);
+
+        assertThat(ModuleSample.parse(List.of("raft", "wal=100"), 400, minimums))
+                .containsExactly(new ModuleSample("raft", 400, 86), new ModuleSample("wal", 100, 73));
+        for (String wrong : List.of("log", "wal=0", "wal=", "wal,wal=1", "raft=40000,wal=40000")) {
+            assertThatThrownBy(() -> ModuleSample.parse(List.of(wrong.split(",", -1)), 400, minimums))
+                    .isInstanceOf(IllegalArgumentException.class);
+        }
     }
 
     @Test
