@@ -94,6 +94,11 @@ final class PeerChannel implements OutboundConnection.Listener {
 
     /** As {@link #offer}. If the message would wait behind earlier ones, an urgent one may go ahead of it. */
     void send(Message message, byte[] stamp) {
+        if (message instanceof Message.SnapshotReply) {
+            // The leader repeats a chunk both for a late reply and for a second copy of an earlier one.
+            offerAhead(new OutboundFrame.MessageFrame(message, stamp));
+            return;
+        }
         if (urgent != null && backlog.isLate()) {
             Message ahead = UrgentMessages.aheadOf(message);
             if (ahead != null) {
@@ -106,13 +111,13 @@ final class PeerChannel implements OutboundConnection.Listener {
         offer(new OutboundFrame.MessageFrame(message, stamp));
     }
 
-    /** As {@link #offer}. A request, such as the renewal of a lease, does not wait behind entries. */
-    void request(PendingRequest request) {
+    /** As {@link #offer}, for a frame that must not wait behind entries, such as the renewal of a lease. */
+    void offerAhead(OutboundFrame frame) {
         boolean overtakes = backlog.isPending() || queuedBytes.get() >= BATCH_BYTES;
         if (urgent != null && urgent.isConnected && overtakes) {
-            urgent.offer(request);
+            urgent.offer(frame);
         } else {
-            offer(request);
+            offer(frame);
         }
     }
 

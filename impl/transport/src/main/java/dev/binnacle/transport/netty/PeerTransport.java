@@ -169,7 +169,7 @@ public final class PeerTransport implements Transport {
             pending.onDropped("it is not a known peer");
             return pending.response();
         }
-        start(pending, timeout, peer.messages().loop(), () -> peer.messages().request(pending));
+        start(pending, timeout, peer.messages().loop(), () -> peer.messages().offerAhead(pending));
         return pending.response();
     }
 

@@ -74,7 +74,7 @@ class PeerChannelTest {
     private CompletableFuture<byte[]> request(PeerChannel channel, int sizeBytes) {
         PendingRequest request = new PendingRequest("member 2", 1, new byte[sizeBytes]);
         request.expireAfter(Duration.ofMillis(30), peers.loop);
-        channel.request(request);
+        channel.offerAhead(request);
         return request.response();
     }
 

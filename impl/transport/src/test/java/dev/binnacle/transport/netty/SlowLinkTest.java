@@ -14,6 +14,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -117,6 +118,28 @@ class SlowLinkTest {
 
         assertThat(response.toCompletableFuture().get()).containsExactly(7);
         assertThat(sender.transport.isDelivering(2)).isTrue();
+    }
+
+    @Test
+    void the_reply_to_a_chunk_overtakes_an_entry_and_arrives_once() throws InterruptedException {
+        firstArrival(new Message.ReadIndexRequest(HEADER, 9));
+        Message reply = new Message.SnapshotReply(HEADER, 5, 100, false);
+        Message last = new Message.TimeoutNow(HEADER);
+
+        sender.transport.send(reply);
+        sender.transport.send(last);
+
+        assertThat(arrivalsBefore(reply)).doesNotContain(last);
+        released.complete(true);
+        assertThat(arrivalsBefore(last)).doesNotContain(reply);
+    }
+
+    private List<Message> arrivalsBefore(Message end) throws InterruptedException {
+        List<Message> arrivals = new ArrayList<>();
+        for (Message each = next(receiver.messages); !each.equals(end); each = next(receiver.messages)) {
+            arrivals.add(each);
+        }
+        return arrivals;
     }
 
     @Test
