@@ -96,4 +96,11 @@ class SimulationTest {
     void no_backup_is_restored_on_a_member_that_one_of_the_last_calls_removes() {
         assertThat(Simulation.run(9101451).violation()).isNull();
     }
+
+    @Test
+    void a_write_may_be_refused_when_ten_changes_of_users_and_roles_have_overtaken_it() {
+        SimulationResult result = Simulation.run(1799071000002536L);
+
+        assertThat(result.isOk()).as(result::summary).isTrue();
+    }
 }

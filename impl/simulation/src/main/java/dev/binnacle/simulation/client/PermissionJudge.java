@@ -29,6 +29,9 @@ final class PermissionJudge {
     private static final List<String> REFUSALS =
             List.of("permission denied", "user name not found", INVALID_TOKEN, OLD_REVISION, NO_USER);
 
+    /** As the manual says, a member gives a request up when so many changes of the rules have overtaken it. */
+    private static final int ATTEMPTS_MAX = 10;
+
     /** Errors that only a caller with the permission gets. */
     private static final List<String> ANSWERS = List.of(
             "lease not found", "future revision", "member not found", "election: ", "role name ", "downgrade target");
@@ -97,7 +100,8 @@ final class PermissionJudge {
         List<Rules> window = window();
         boolean hasEnded = !window.stream().allMatch(session::isValidIn);
         // A lock is not taken again when a change of the rules overtakes its command.
-        boolean isOvertaken = window.size() > 1 && (what.equals("Lock") || what.equals("Campaign"));
+        int attemptsMax = what.equals("Lock") || what.equals("Campaign") ? 1 : ATTEMPTS_MAX;
+        boolean isOvertaken = window.size() > attemptsMax;
         if (Calls.says(status, INVALID_TOKEN)) {
             return session.kind() == UserSession.Kind.SIMPLE_TOKEN
                     && (hasEnded || state.rules().skippedIndex(machine.number()) >= session.index());
