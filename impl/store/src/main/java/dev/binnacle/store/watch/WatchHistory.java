@@ -35,23 +35,31 @@ final class WatchHistory {
 
     private @Nullable Reading unfinished;
 
-    private record Reading(Watcher watcher, long from, StoredEvents stored) {}
+    private record Reading(Watcher watcher, long from, long to, StoredEvents stored) {
+        boolean hasReachedEnd() {
+            return stored.through() >= to;
+        }
+    }
 
     /**
      * All events of a filter in the revisions {@code from} through {@code through}. It keeps no view in memory.
      *
+     * @param wasNewest whether it ends only because no later revision was published. A watcher that was created after
+     *     a later one reads anew, so that the header of its response lets it resume from as late a revision as possible
      * @param large replaces {@code events} if they do not fit into the memory
      */
     private record Batch(
             EventFilter filter,
             long from,
             long through,
+            boolean wasNewest,
             long sizeBytes,
             List<WatchedEvent> events,
             WatchResponse.@Nullable LargeEvents large) {
         boolean serves(Watcher watcher) {
             return from <= watcher.nextRevision
                     && watcher.nextRevision <= (large == null ? through : from)
+                    && !(wasNewest && through < watcher.createdRevision)
                     && filter.compareTo(watcher.filter) == 0;
         }
 
@@ -118,10 +126,9 @@ final class WatchHistory {
             return 1L + recordsMax / KEPT_COUNT_MAX;
         }
         long sizeBytesMax = Math.min(BATCH_BYTES_MAX, 1 + WatchHub.heldBytesMax(view) / 2);
+        long to = hub.publishedRevision();
         return read(
-                new Reading(watcher, from, view.events(watcher.filter, from, hub.publishedRevision(), sizeBytesMax)),
-                view,
-                recordsMax);
+                new Reading(watcher, from, to, view.events(watcher.filter, from, to, sizeBytesMax)), view, recordsMax);
     }
 
     private long read(Reading reading, View view, int recordsMax) {
@@ -146,7 +153,7 @@ final class WatchHistory {
         long heldBytesMax = WatchHub.heldBytesMax(view);
         if (stored.sizeBytes() > Math.max(heldBytesMax, Math.min(BATCH_BYTES_MAX, view.partSizeBytes()))) {
             var large = new WatchResponse.LargeEvents(0, 0, stored.changes(), stored.previous());
-            positions = new Batch(filter, reading.from, stored.through(), 0, List.of(), large);
+            positions = new Batch(filter, reading.from, stored.through(), reading.hasReachedEnd(), 0, List.of(), large);
             return positions;
         }
         keptBytes += stored.sizeBytes();
@@ -158,7 +165,8 @@ final class WatchHistory {
                 .map(event ->
                         new WatchedEvent(event, filter.wantsPrevious() ? recentValues.previousOf(event, view) : null))
                 .toList();
-        kept.addFirst(new Batch(filter, reading.from, stored.through(), stored.sizeBytes(), events, null));
+        kept.addFirst(new Batch(
+                filter, reading.from, stored.through(), reading.hasReachedEnd(), stored.sizeBytes(), events, null));
         return kept.getFirst();
     }
 

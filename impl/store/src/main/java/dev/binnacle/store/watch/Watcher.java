@@ -21,6 +21,8 @@ final class Watcher implements LongSupplier {
     final WatchOwner owner;
     /** The requested start revision; 0 for the next one. */
     final long startRevision;
+    /** The last published revision when the watcher was created. */
+    final long createdRevision;
     /** The next revision to send. It is not kept up to date while the watcher is in a group. */
     long nextRevision;
 
@@ -47,6 +49,7 @@ final class Watcher implements LongSupplier {
         this.wantsProgress = options.wantsProgress();
         this.owner = create.owner();
         this.startRevision = create.startRevision();
+        this.createdRevision = stream.hub.publishedRevision();
     }
 
     /** @param revision the last one that the earlier rules cover */

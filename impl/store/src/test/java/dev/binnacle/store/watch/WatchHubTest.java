@@ -101,6 +101,26 @@ class WatchHubTest {
     }
 
     @Test
+    void a_new_watch_gets_the_current_revision_although_its_events_were_read_for_an_earlier_one() {
+        put("a", "1");
+        WatchHub.Stream unread = hub.open(response -> false);
+        unread.request(
+                new WatchRequest.Create(0, new KeyRange(TestCommands.bytes("a"), new byte[0]), 2, NO_OPTIONS), view);
+        hub.catchUp(view, 100);
+        watch(0, "a", 2, NO_OPTIONS);
+        hub.catchUp(view, 100);
+        put("b", "2");
+
+        watch(0, "a", 2, NO_OPTIONS);
+        hub.catchUp(view, 100);
+
+        assertThat(responses)
+                .filteredOn(WatchResponse.Events.class::isInstance)
+                .extracting(WatchResponse::revision)
+                .containsExactly(2L, 3L);
+    }
+
+    @Test
     void an_empty_key_starts_at_the_lowest_key() {
         request(new WatchRequest.Create(0, new KeyRange(new byte[0], new byte[1]), 0, NO_OPTIONS));
         put("\0", "1");
