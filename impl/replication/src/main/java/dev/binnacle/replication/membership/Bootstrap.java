@@ -297,6 +297,9 @@ public final class Bootstrap {
                         state.members(),
                         Objects.requireNonNull(files.record())
                                 .restored()
+                                .restoredAt(data.fromSurvivor()
+                                        .map(order -> order.decidedAt().toEpochMilli())
+                                        .orElse(0L))
                                 .withPeers(state.peers())
                                 .withPeerUrls(config.cluster().otherUrls()));
                 result.complete(Optional.empty());

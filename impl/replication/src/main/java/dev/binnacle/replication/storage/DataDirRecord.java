@@ -28,7 +28,7 @@ import java.util.random.RandomGenerator;
  * @param peers by member id
  * @param peerUrls of the other members, to find them when the database is lost
  * @param restoredAtMs when a member of a restored cluster got these files, or the time in the order of the rescue under
- *     which it has run since; 0 if that is unknown
+ *     which they were restored or have run; 0 if that is unknown
  */
 public record DataDirRecord(
         long id,

@@ -303,8 +303,10 @@ public final class StorageOpener<D extends DurableState> {
         files.writeLabel(Part.LOG, record.label().encode());
         files.writeLabel(Part.DATABASE, record.label().encode());
         boolean isOfRestore = record.history() != 0 && record.origin() != Origin.EARLIER;
-        DataDirRecord completed =
-                record.withStage(Stage.COMPLETE, 0).restoredAt(isOfRestore ? wallTimeMs.getAsLong() : 0);
+        DataDirRecord completed = record.withStage(Stage.COMPLETE, 0);
+        if (isOfRestore && record.restoredAtMs() == 0) { // the survivor of a rescue has stored its order there
+            completed = completed.restoredAt(wallTimeMs.getAsLong());
+        }
         files.writeRecord(completed.encode());
         return completed;
     }

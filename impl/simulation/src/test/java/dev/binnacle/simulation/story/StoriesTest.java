@@ -132,6 +132,13 @@ class StoriesTest {
     }
 
     @Test
+    void a_survivor_with_a_term_from_a_wrong_clock_is_rescued_once_although_it_crashes_before_it_runs() {
+        SimulationResult result = Simulation.run(1799071000008562L);
+
+        assertThat(result.isOk()).as(result::summary).isTrue();
+    }
+
+    @Test
     void a_rescue_of_a_serving_cluster_keeps_the_writes_that_are_newer_than_its_order() {
         assertThat(play("found 3 auto; write; rescue 1; restart 1; restart 2; restart 3; serve 123"))
                 .isEqualTo(Ending.ALL_SERVE);
