@@ -38,10 +38,9 @@ debian_programs() { # name of the folder, packages...
     echo "$root"
 }
 
-# Prints the folder with the chart of the previous release, which needs the history of this repository.
-previous_chart() {
-    local release
-    release=$("$repository/impl/system-tests/run" previous-release --name) || return
+# Prints the folder with the chart of a commit, which needs the history of this repository.
+chart_of() { # commit
+    local release=$1
     local folder=$repository/target/chart-$release
     if [ ! -d "$folder" ]; then
         mkdir -p "$folder.sources"
