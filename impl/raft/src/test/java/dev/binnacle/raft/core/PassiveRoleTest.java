@@ -10,11 +10,14 @@ import static dev.binnacle.raft.core.Messages.voteRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.ConfigurationChange.Kind;
+import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Message;
+import dev.binnacle.raft.RoleName;
 import dev.binnacle.raft.SnapshotMeta;
 import java.util.List;
 import java.util.stream.Stream;
@@ -50,6 +53,15 @@ class PassiveRoleTest {
     void a_removed_member_says_so_and_a_joining_one_does_not() {
         assertAllFail(new SteppedCore(TestNode.LIMITS, new Membership(List.of(2L), List.of()), false), "NOT_A_MEMBER");
         assertAllFail(new SteppedCore(TestNode.LIMITS, Membership.EMPTY, false), "NO_LEADER");
+    }
+
+    @Test
+    void a_follower_that_applies_its_own_removal_is_no_longer_one_that_may_campaign() {
+        Entry removal = Messages.change(2, 11, ConfigurationChange.Kind.REMOVE, 1);
+
+        member.receive(new Message.AppendRequest(header(2, 2), 10, 1, List.of(removal), 11, 0));
+
+        assertThat(member.status().role()).isEqualTo(RoleName.LEARNER);
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Input;
+import dev.binnacle.raft.Message;
 import dev.binnacle.raft.Output;
 import dev.binnacle.replication.BareReplica;
 import dev.binnacle.replication.config.Release;
@@ -60,6 +61,10 @@ class DisputeSettlementTest {
 
     /** @param generation with which member 2 knows member 1 */
     private static byte[] introduction(int generation) {
+        return introduction(generation, OTHER);
+    }
+
+    private static byte[] introduction(int generation, Lineage lineage) {
         return new Introduction(
                         new KnownDataDir(0, 0x21),
                         false,
@@ -68,7 +73,7 @@ class DisputeSettlementTest {
                         Members.peerUrl(2).toString(),
                         0,
                         Release.CURRENT,
-                        OTHER,
+                        lineage,
                         true)
                 .encode();
     }
@@ -94,6 +99,43 @@ class DisputeSettlementTest {
 
         assertThat(losses).hasSize(1);
         assertThat(losses.get(0).witnesses()).containsExactly(Members.peerUrl(2));
+    }
+
+    @Test
+    void it_keeps_its_files_if_the_other_member_has_the_same_log_by_the_time_that_it_answers() {
+        start(1, 2, 3);
+        byte[] healed = introduction(0, node.context.lineage().own().current());
+        assertThat(healing.dataDirs().admits(2, introduction(0))).isFalse();
+        node.clock.advanceMs(500);
+
+        node.transport.takeRequest().answer(DisputeSettlement.COMPARE, new Position(2, 1, healed, List.of(2L, 3L)));
+        node.clock.advanceMs(500);
+
+        assertThat(losses).isEmpty();
+    }
+
+    @Test
+    void it_keeps_its_files_if_its_log_has_the_entries_that_a_leader_reminds_it_of() {
+        start(1, 2, 3);
+        var notice = new Message.AckedIndexNotice(new Message.Header(2, 2, 1), 1);
+        Lineage own = node.context.lineage().own().current();
+
+        assertThat(healing.dataDirs().passes(notice, own.encode())).isTrue();
+        assertThat(losses).isEmpty();
+    }
+
+    @Test
+    void it_heals_if_an_old_tail_stands_in_place_of_those_entries() {
+        start(1, 2, 3);
+        node.core.outputs.add(
+                new Output.Persist(2, new HardState(1, 0, 1), List.of(new Entry(2, 1, EntryKind.NOOP, new byte[0]))));
+        node.context.lineage().observing(node.core).step(new Input.SnapshotUnavailable(0), output -> {});
+        var ofLeader = new Lineage(List.of(new TermSpan(1, 0, 1, 1), new TermSpan(2, 5, 2, 2)), 1);
+
+        var notice = new Message.AckedIndexNotice(new Message.Header(2, 2, 1), 2);
+
+        assertThat(healing.dataDirs().passes(notice, ofLeader.encode())).isFalse();
+        assertThat(losses).singleElement().asString().contains("the disk lost what it had confirmed");
     }
 
     @Test

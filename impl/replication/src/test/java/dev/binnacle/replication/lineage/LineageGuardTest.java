@@ -189,6 +189,48 @@ class LineageGuardTest {
     }
 
     @Test
+    void such_a_sender_is_heard_again_in_the_next_term() {
+        LineageGuard guard = member("1a", 1);
+        emit(guard, new Output.ImpossibleMessage(HEADER, Output.Contradiction.SECOND_LEADER));
+        Message vote = new Message.VoteReply(new Message.Header(TERM + 1, 2, 1), true, false, 0, 0);
+        assertThat(guard.passes(vote, new byte[0])).isFalse();
+
+        emit(guard, new Output.Transition(RoleName.FOLLOWER, RoleName.CANDIDATE, TERM + 1, 0, "test"));
+
+        assertThat(guard.passes(vote, new byte[0])).isTrue();
+    }
+
+    @Test
+    void a_candidate_that_this_member_would_refuse_anyway_may_ask_for_its_vote() {
+        LineageGuard holder = member("1a 2b 2b", 3);
+        LineageGuard rival = member("1a 4c", 1);
+
+        assertThat(passes(rival, new Message.VoteRequest(HEADER, 2, 2, false, false), holder))
+                .isTrue();
+        assertThat(passes(rival, new Message.VoteRequest(HEADER, 3, 2, false, false), holder))
+                .isFalse();
+    }
+
+    @Test
+    void a_leader_does_not_count_a_member_whose_committed_entry_it_would_replace() {
+        LineageGuard holder = member("1a 2b", 2);
+        LineageGuard leader = member("1a 4c", 1);
+        emit(leader, new Output.Transition(RoleName.CANDIDATE, RoleName.LEADER, TERM, 1, "test"));
+
+        assertThat(passes(holder, new Message.AppendReply(HEADER, true, 1, 0, 0, 0), leader))
+                .isFalse();
+        assertThat(passes(holder, new Message.VoteRequest(HEADER, 2, 2, false, false), leader))
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1a 5b, 2, true", "1a 5b, 1, false", "1a 4b, 2, false"})
+    void a_stamp_is_short_only_if_the_first_entry_of_the_present_term_is_committed(
+            String log, long commitIndex, boolean isShort) {
+        assertThat(member(log, commitIndex).own().isSettledIn(TERM)).isEqualTo(isShort);
+    }
+
+    @Test
     void writes_wait_until_a_leader_has_committed_its_first_entry() {
         LineageGuard guard = member("1a", 1);
 

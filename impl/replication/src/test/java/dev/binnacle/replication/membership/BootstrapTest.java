@@ -215,6 +215,20 @@ class BootstrapTest {
     }
 
     @Test
+    void of_two_restored_clusters_a_founder_joins_the_one_that_does_not_know_it_with_other_files() throws Exception {
+        List<ClusterMember> started = founders().stream()
+                .map(member -> member.published("started", List.of("http://127.0.0.1:2379")))
+                .toList();
+        CompletableFuture<InitialState> state = start(among(1, 2, 3));
+
+        answer(
+                new ClusterMembers(clusterIdOfFlags(), started, 55),
+                new ClusterMembers(clusterIdOfFlags(), founders(), 77));
+
+        assertThat(state).isCompletedWithValueMatching(initial -> initial.history() == 77);
+    }
+
+    @Test
     void a_founder_waits_if_its_flags_describe_another_cluster_than_that_of_its_peers() throws Exception {
         CompletableFuture<InitialState> state = start(among(1, 2, 3));
 

@@ -18,6 +18,10 @@ class RescueRulesTest {
         "restored in the second that the order names, 900, , 60000, true",
         "restored later with a low term, 30000, , 60000, false",
         "restored later by a release without the date, , 30000, 60000, false",
+        "restored at the time of the order, , 0, 60000, false",
+        "restored one term earlier, , -250, 60000, true",
+        "a clock is ahead by the tolerance, , 62000, 60000, false",
+        "a clock is ahead by one term more, , 62250, 60000, true",
         "a wrong clock has raised the term, -60000, 28800000, 60000, true",
         "has run under this order with a term from a wrong clock, 0, 28800000, 60000, false",
         "has run under this order and its clock is behind, 0, 5000, -28800000, false"
