@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A valid history with one field changed gets the verdict of the reference or is refused, in every format. */
 class ChangedFieldProperties {
+    private static final int COUNT_MAX = 5_000;
     private static final List<String> MODELS =
             List.of("cas-register", "key-value", "set", "counter", "queue", "mutex", "multi-register", "list-append");
     private static final List<@Nullable Object> VALUES = Arrays.asList(1L, 2L, 13L, "A", "q", null, List.of(1L, 2L));
@@ -43,7 +44,10 @@ class ChangedFieldProperties {
     void in_the_formats_of_operations_and_events(@ForAll Random random) {
         for (FileFormat format : FileFormat.values()) {
             outcomes.clear();
-            for (int count = 0; count < Agreement.HISTORIES; count++) {
+            // Few changes make a violation, so a small sample goes on until it has one.
+            for (int count = 0;
+                    count < Agreement.HISTORIES || (count < COUNT_MAX && !outcomes.containsKey("VIOLATION"));
+                    count++) {
                 changeOneField(random, format, pick(random, MODELS));
             }
             assertThat(outcomes).as("%s", format).containsKeys("refused", "LINEARIZABLE", "VIOLATION");
