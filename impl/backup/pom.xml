@@ -22,6 +22,13 @@
       <artifactId>binnacle-backend</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-backend</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>

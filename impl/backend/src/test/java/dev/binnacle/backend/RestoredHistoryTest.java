@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.RestoredRevision;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.storage.MemoryBackend;
 import java.util.List;
@@ -48,6 +49,16 @@ class RestoredHistoryTest {
                 backendAfter(put("a", "1"), put("a", "1"), put("b", "2"), new Command.LeaseRevoke(1)));
 
         assertThat(states).map(RestoredHistory::of).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void a_state_whose_revision_is_still_to_be_raised_differs_from_the_same_one_without_that() {
+        MemoryBackend backend = backendAfter(put("a", "1"));
+        long before = RestoredHistory.of(backend);
+
+        RestoredRevision.markProvisional(backend);
+
+        assertThat(RestoredHistory.of(backend)).isNotEqualTo(before);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.binnacle.datadir;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.config.ConfigException;
@@ -7,6 +8,8 @@ import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.storage.InitialState;
+import dev.binnacle.statemachine.members.ClusterMember;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -34,5 +37,18 @@ class InitialStateTest {
         assertThatThrownBy(() -> InitialState.ofNewCluster(config.replica()))
                 .isInstanceOf(StartException.class)
                 .hasMessageContaining("duplicate url http://127.0.0.1:1");
+    }
+
+    @Test
+    void the_first_entries_add_the_members_in_the_order_of_their_ids_whatever_their_names() throws Exception {
+        String url = "=http://127.0.0.1:";
+        MemberConfig one = configOfFirst("m1" + url + "1,m2" + url + "2,m3" + url + "3");
+        MemberConfig other = configOfFirst("m1" + url + "1,m2" + url + "3,m3" + url + "2");
+
+        for (MemberConfig config : List.of(one, other)) {
+            assertThat(InitialState.ofNewCluster(config.replica()).members())
+                    .map(ClusterMember::memberId)
+                    .isSortedAccordingTo(Long::compareUnsigned);
+        }
     }
 }

@@ -12,21 +12,34 @@ import dev.binnacle.raft.ConfigurationChange.Kind;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
+import dev.binnacle.raft.Membership;
+import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.DataDirRecord.Origin;
+import dev.binnacle.replication.storage.DataDirRecord.Stage;
+import dev.binnacle.replication.storage.DataLostException;
+import dev.binnacle.replication.storage.DataLostException.Evidence;
 import dev.binnacle.replication.storage.InitialState;
+import dev.binnacle.replication.storage.MemberFiles;
 import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.replication.storage.StorageOpener;
+import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.wal.chronicle.ChronicleLog;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WalConfig;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StorageOpenerTest {
     /** A member that joins a cluster is in the same state if it was killed before it received its first snapshot. */
@@ -93,6 +106,65 @@ class StorageOpenerTest {
                 .hasMessageContaining("was removed from its cluster");
 
         assertThat(folder.resolve("member/data-dir")).hasBinaryContent(record);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, UNUSED_FILES", "1, FILES"})
+    void an_interrupted_replacement_has_lost_data_only_if_a_leader_has_given_it_a_generation(
+            int generation, Evidence evidence, @TempDir Path folder) throws Exception {
+        MemberConfig config = firstOfTwo(folder, false);
+        StorageOpener<DurableBackend> opener = openerOf(config);
+        var record =
+                new DataDirRecord(5, generation, Origin.EMPTY, 0, Stage.REPLACING, 0, new TreeMap<>(), List.of(), 0);
+        new StoreFiles(config).writeRecord(record.encode());
+
+        assertThatThrownBy(opener::open)
+                .isInstanceOfSatisfying(
+                        DataLostException.class,
+                        loss -> assertThat(loss.evidence()).isEqualTo(evidence));
+    }
+
+    @Test
+    void no_database_is_created_for_a_log_that_lacks_its_first_entries(@TempDir Path folder) throws Exception {
+        MemberConfig config = firstOfTwo(folder, false);
+        MemberStorage<DurableBackend> storage = openerOf(config).create(InitialState.ofNewCluster(config.replica()));
+        storage.wal().resetTo(new SnapshotMeta(9, 1, Membership.EMPTY));
+        storage.wal().force();
+        storage.close();
+        DirectoryTree.delete(folder.resolve("member/kv"));
+
+        assertThatThrownBy(openerOf(config)::open).isInstanceOf(DataLostException.class);
+
+        assertThat(new StoreFiles(config).hasDatabase()).isFalse();
+    }
+
+    @Test
+    void files_that_were_set_aside_are_not_deleted_for_nothing_but_a_label(@TempDir Path folder) throws Exception {
+        MemberConfig config = firstOfTwo(folder, false);
+        openerOf(config).create(InitialState.ofNewCluster(config.replica())).close();
+        var files = new StoreFiles(config);
+        files.setAside(true);
+        files.writeLabel(MemberFiles.Part.LOG, new byte[1]);
+
+        files.deleteSetAside();
+
+        assertThat(folder.resolve("member/wal/set-aside")).isNotEmptyDirectory();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX) // the file is sparse
+    void there_is_no_room_to_keep_a_database_that_is_as_large_as_the_free_space(@TempDir Path folder) throws Exception {
+        MemberConfig config = firstOfTwo(folder, false);
+        openerOf(config).create(InitialState.ofNewCluster(config.replica())).close();
+        assertThat(new StoreFiles(config).hasRoomToSetAside()).isTrue();
+
+        Path database = DirectoryTree.list(folder.resolve("member/kv"), Files::isDirectory)
+                .get(0);
+        try (var file = new RandomAccessFile(database.resolve("large").toFile(), "rw")) {
+            file.setLength(Files.getFileStore(folder).getUsableSpace());
+        }
+
+        assertThat(new StoreFiles(config).hasRoomToSetAside()).isFalse();
     }
 
     @Test

@@ -122,6 +122,22 @@ class SyncsTest {
     }
 
     @Test
+    void a_member_that_has_reserved_its_id_stores_what_its_peers_have_told_it_before_its_first_entries()
+            throws Exception {
+        InitialState state = InitialState.ofNewCluster(config().replica());
+        List<String> calls = new ArrayList<>();
+        MemberFiles<?> files = noting(MemberFiles.class, new StoreFiles(config()), calls);
+        files.prepare();
+        StorageOpener<?> opener = new StorageOpener<>(config().replica(), files, new SplittableRandom(1));
+        opener.reserveId(List.of());
+
+        opener.create(new InitialState(state.identity(), state.members(), state.entries(), 77))
+                .close();
+
+        assertThat(calls).containsSubsequence("openLog", "writeRecord", "append");
+    }
+
+    @Test
     void a_healing_announces_itself_before_it_moves_a_file_and_labels_the_new_log_before_it_exists() throws Exception {
         InitialState state = InitialState.ofNewCluster(config().replica());
         List<String> calls = new ArrayList<>();

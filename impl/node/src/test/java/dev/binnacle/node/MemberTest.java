@@ -1,12 +1,16 @@
 package dev.binnacle.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.node.corruption.DataDiffersException;
 import dev.binnacle.node.fake.FakeDatabase;
 import dev.binnacle.node.fake.FakeEnvironment;
+import dev.binnacle.node.fake.FakeFiles;
 import dev.binnacle.node.fake.MemberFlags;
+import dev.binnacle.raft.Membership;
+import dev.binnacle.raft.SnapshotMeta;
 import dev.binnacle.replication.Member;
 import dev.binnacle.replication.Termination;
 import dev.binnacle.replication.fake.FakeTransport.SentRequest;
@@ -14,8 +18,12 @@ import dev.binnacle.replication.fake.LogLines;
 import dev.binnacle.replication.fake.Members;
 import dev.binnacle.replication.fake.Outcome;
 import dev.binnacle.replication.fake.Scrape;
+import dev.binnacle.replication.membership.InitialData;
+import dev.binnacle.replication.membership.SurvivorRestore;
 import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.replication.storage.DataLostException;
+import dev.binnacle.replication.storage.StorageOpener;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.statemachine.storage.ReopeningNeededException;
@@ -27,13 +35,17 @@ import dev.binnacle.transport.HandshakeRefusal;
 import dev.binnacle.wal.format.WalException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How a member starts and stops. */
 class MemberTest {
@@ -302,5 +314,55 @@ class MemberTest {
         assertThat(log.take())
                 .filteredOn(line -> line.endsWith("trying again for 15 s"))
                 .hasSize(2);
+    }
+
+    @Test
+    void no_database_is_created_for_a_log_that_lacks_its_first_entries() {
+        StartedMember member = StartedMember.alone();
+        member.stopNow();
+        member.files
+                .openLog(member.files.identityOfLog().orElseThrow())
+                .resetTo(new SnapshotMeta(9, 2, Membership.EMPTY));
+        member.files.deleteDatabase();
+        var opener = new StorageOpener<>(member.environment.config.replica(), member.files, new SplittableRandom(1));
+
+        assertThatThrownBy(opener::open).isInstanceOf(DataLostException.class);
+        assertThat(member.files.hasDatabase()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_survivor_whose_database_is_damaged_sets_nothing_aside(boolean isDamaged) {
+        FakeEnvironment next = new FakeEnvironment("initial-cluster-state=auto");
+        var order = new Rescue(
+                next.config.replica().cluster().memberName(),
+                Instant.ofEpochMilli(next.clock.wallTimeMs()),
+                next.files);
+        next.initialData = order;
+        next.files.onScan = () -> {
+            if (isDamaged) {
+                throw new IllegalStateException("a block is damaged");
+            }
+        };
+
+        StartedMember.alone().restartIn(next).clock.advanceMs(5_000);
+
+        assertThat(next.files.setAsideCount).isEqualTo(isDamaged ? 0 : 1);
+    }
+
+    private record Rescue(String survivorName, Instant decidedAt, FakeFiles files)
+            implements InitialData, SurvivorRestore {
+        @Override
+        public Optional<SurvivorRestore> fromSurvivor() {
+            return Optional.of(this);
+        }
+
+        @Override
+        public void setAside() {
+            files.setAside(true);
+        }
+
+        @Override
+        public void resume() {}
     }
 }

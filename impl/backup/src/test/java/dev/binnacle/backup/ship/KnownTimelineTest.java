@@ -2,9 +2,11 @@ package dev.binnacle.backup.ship;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.backend.ForcedFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +31,14 @@ class KnownTimelineTest {
         assertThat(open().read(26, "s3://b")).isEmpty();
         assertThat(directory.resolve("known")).hasContent(NAME + " 1a s3://a");
         assertThat(directory.toFile().list()).containsExactly("known");
+    }
+
+    @Test
+    void the_file_is_synced_before_it_gets_its_name_and_its_directory_after() throws Exception {
+        List<Path> syncs = ForcedFiles.during(() -> open().write(NAME, 26, "s3://a"));
+
+        assertThat(syncs).hasSize(2).endsWith(directory);
+        assertThat(syncs.get(0)).hasParentRaw(directory).isNotEqualTo(directory.resolve("known"));
     }
 
     @Test

@@ -114,10 +114,15 @@ final class MovedMemberWriter {
                 keySpace.appliedIndex() <= log.hardState().commitIndex(), "the move applies only committed entries");
     }
 
+    /** A member of etcd that knows no member and has taken part in no election has no data to lose. */
+    static Origin originOf(List<ClusterMember> members, HardState state) {
+        return members.isEmpty() && state.term() <= 1 ? Origin.EMPTY : Origin.EARLIER;
+    }
+
     private DataDirRecord record(StorageBackend backend) {
         long memberId = data.identity().memberId();
         List<ClusterMember> members = data.members();
-        Origin origin = members.isEmpty() && data.log().hardState().term() <= 1 ? Origin.EMPTY : Origin.EARLIER;
+        Origin origin = originOf(members, data.log().hardState());
         long id = new SecureRandom().nextLong() | 1;
         long history = 0;
         if (note != null) {

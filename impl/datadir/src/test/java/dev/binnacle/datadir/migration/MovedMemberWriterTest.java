@@ -7,6 +7,7 @@ import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -40,6 +41,13 @@ class MovedMemberWriterTest {
                 new HardState(1, 0, 7));
 
         assertThat(String.join("; ", calls)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, EMPTY", "2, EARLIER"})
+    void a_member_that_knows_no_other_counts_as_empty_only_before_its_first_election(long term, Origin origin) {
+        assertThat(MovedMemberWriter.originOf(List.of(), new HardState(term, 0, 0)))
+                .isEqualTo(origin);
     }
 
     private static String describeAppend(Object[] arguments) {

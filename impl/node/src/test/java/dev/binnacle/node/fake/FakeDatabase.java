@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class FakeDatabase extends FakeState implements DurableBackend {
     public final MemoryBackend contents;
     public @Nullable Size statedSize;
+    public Runnable onScan = () -> {};
     public Runnable onRemove = () -> {};
     public int defragmentCount;
     public int stateCopyCount;
@@ -80,6 +81,7 @@ public final class FakeDatabase extends FakeState implements DurableBackend {
 
     @Override
     public void scan(long fromMain, long throughMain, RecordVisitor visitor) {
+        onScan.run();
         contents.scan(fromMain, throughMain, visitor);
     }
 

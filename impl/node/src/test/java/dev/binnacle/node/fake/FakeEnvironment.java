@@ -18,6 +18,7 @@ import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.replication.ClientPort;
 import dev.binnacle.replication.config.ReplicaLimits;
 import dev.binnacle.replication.fake.FakeProcess;
+import dev.binnacle.replication.membership.InitialData;
 import dev.binnacle.replication.storage.MemberFiles;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
@@ -38,6 +39,7 @@ public final class FakeEnvironment extends FakeProcess<DurableBackend> implement
     public final List<FakePort> clientPorts = new ArrayList<>();
     public final List<FakePort> waitingPorts = new ArrayList<>();
     public final List<NodeContext> monitored = new ArrayList<>();
+    public InitialData initialData = InitialData.NONE;
     public Optional<ShippingSetup> backup = Optional.empty();
 
     private @Nullable MemberApi member;
@@ -133,5 +135,10 @@ public final class FakeEnvironment extends FakeProcess<DurableBackend> implement
         FakePort port = new FakePort(reason, registry);
         waitingPorts.add(port);
         return port;
+    }
+
+    @Override
+    public InitialData initialData() {
+        return initialData;
     }
 }

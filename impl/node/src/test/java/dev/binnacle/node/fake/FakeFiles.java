@@ -28,6 +28,7 @@ public final class FakeFiles implements MemberFiles<DurableBackend> {
     public @Nullable RuntimeException databaseFailure;
 
     public @Nullable Size databaseSize;
+    public Runnable onScan = () -> {};
     public boolean isUnreadable;
     public int prepareCount;
     public int setAsideCount;
@@ -54,6 +55,10 @@ public final class FakeFiles implements MemberFiles<DurableBackend> {
         record = other.record;
         log = other.log;
         database = other.database;
+    }
+
+    public void deleteDatabase() {
+        database = null;
     }
 
     public void deleteLog() {
@@ -86,6 +91,7 @@ public final class FakeFiles implements MemberFiles<DurableBackend> {
         }
         FakeDatabase opened = new FakeDatabase(database == null ? new MemoryBackend() : database.contents);
         opened.statedSize = databaseSize;
+        opened.onScan = onScan;
         database = opened;
         return opened;
     }

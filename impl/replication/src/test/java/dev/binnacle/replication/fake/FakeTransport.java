@@ -67,7 +67,11 @@ public final class FakeTransport implements Transport {
     }
 
     public void setConnectedForMs(long memberId, long durationMs) {
-        stats.put(memberId, new PeerStats(durationMs, 0, 0, 0, 0, 0));
+        setStats(memberId, new PeerStats(durationMs, 0, 0, 0, 0, 0));
+    }
+
+    public void setStats(long memberId, PeerStats newStats) {
+        stats.put(memberId, newStats);
     }
 
     /** The requests since the last call. */
