@@ -97,6 +97,23 @@ class PhysicalRunTest {
                         "NoWaste");
     }
 
+    /** The member runs again before the judges next look at the faults, and needs 42 s to heal. */
+    @Test
+    void a_member_that_loses_its_data_has_two_recoveries_however_briefly_it_was_down() {
+        SimulationResult result = Simulation.run("""
+                binnacle-scenario 1
+                run seed=1799076000000325 faults-ms=40000
+                physical voters=3
+                at 8000 burst member=leader count=2 bytes=1000000
+                at 20078 slow-disk member=all sync-ms=2000
+                at 20078 link from=all to=all kbits=1000000 rtt-ms=1 queue-ms=0
+                at 21370 wipe member=3 what=data-dir down-ms=18
+                """);
+
+        assertThat(result.isOk()).as(result::summary).isTrue();
+        assertThat(result.statistics().judgedProperties()).contains("WritesServed");
+    }
+
     /** The link of m5 hangs for a minute in the middle of its snapshot, while the other members are settled. */
     @Test
     @Tag("exhaustive")

@@ -20,6 +20,7 @@ public final class PhysicalHealth implements Health {
     private final Wait untilSettled = new Wait(0, 1);
     private final Wait untilBurstEnds = new Wait(0, 0);
     private @Nullable SoundMembers sound;
+    private List<Machine> withoutData = List.of();
     private PhysicalConditions conditions = PhysicalConditions.FAST;
     private long conditionsUntilMs;
     private boolean haveOthersStopped = true; // during all of the current recovery
@@ -70,11 +71,17 @@ public final class PhysicalHealth implements Health {
         return movedBytes;
     }
 
-    /** Returns whether the healthy members have changed, or are no majority. The caller then reports a change. */
+    /**
+     * Returns whether the healthy members have changed or are no majority, or whether a member has lost its data. The
+     * caller then reports a change. A member can lose its data and run again between two checks.
+     */
     public boolean observeFaults() {
         List<Machine> before = sound == null ? List.of() : sound.machines();
+        List<Machine> withoutDataBefore = withoutData;
         sound = new SoundMembers(cluster, network);
+        withoutData = cluster.current().filter(Machine::hasLostData).toList();
         return verdicts.excuses(Excuse.NO_MAJORITY, sound().majorities().isEmpty())
+                || !withoutDataBefore.containsAll(withoutData)
                 || !sound().machines().equals(before);
     }
 
