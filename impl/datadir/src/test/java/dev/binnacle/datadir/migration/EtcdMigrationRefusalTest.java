@@ -258,6 +258,20 @@ class EtcdMigrationRefusalTest {
         assertTakenOver();
     }
 
+    /** The log does not go back to the older database, so its entries cannot stand in for the received one. */
+    @Test
+    void a_received_database_is_needed_if_the_log_has_lost_its_beginning() throws Exception {
+        Path received = etcd.database().resolveSibling("0000000000000029.snap.db");
+        byte[] database = Files.readAllBytes(etcd.database());
+        writeDatabase(etcd.database(), "3.7.0");
+        Files.move(etcd.wal(), etcd.wal().resolveSibling("0000000000000007-0000000000000002.wal"));
+        assertStartIsRefused("restore the whole data dir from a backup");
+
+        Files.write(received, database);
+
+        assertTakenOver();
+    }
+
     @Test
     void a_later_start_uses_the_data_of_binnacle() throws Exception {
         assertTakenOver();
