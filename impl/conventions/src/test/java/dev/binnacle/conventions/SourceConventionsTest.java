@@ -43,6 +43,16 @@ class SourceConventionsTest {
         assertThat(filesWith(UNFINISHED_WORK)).isEmpty();
     }
 
+    /** That method fails in a changed root directory, whose mount is not visible. The files of the log go on then. */
+    @Test
+    void a_member_does_not_depend_on_finding_its_mount() {
+        assertThat(filesWith(Pattern.compile("Files\\.getFileStore\\(")))
+                .filteredOn(name -> name.matches("impl/[^/]+/src/main/.*"))
+                .containsExactlyInAnyOrder(
+                        "impl/wal/src/main/java/dev/binnacle/wal/disk/FileSystemStorage.java",
+                        "impl/wal/src/main/java/dev/binnacle/wal/disk/UncachedFile.java");
+    }
+
     /** A string may be longer: once it is cut in two, nobody can search for it. */
     @Test
     void no_line_of_java_is_too_wide() {

@@ -161,7 +161,7 @@ class StorageOpenerTest {
         Path database = DirectoryTree.list(folder.resolve("member/kv"), Files::isDirectory)
                 .get(0);
         try (var file = new RandomAccessFile(database.resolve("large").toFile(), "rw")) {
-            file.setLength(Files.getFileStore(folder).getUsableSpace());
+            file.setLength(folder.toFile().getUsableSpace());
         }
 
         assertThat(new StoreFiles(config).hasRoomToSetAside()).isFalse();

@@ -13,7 +13,6 @@ import java.net.URI;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.AccessMode;
 import java.nio.file.FileSystemException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -136,7 +135,7 @@ public final class MoveForecast {
                 data.identity().clusterId(),
                 estimate.recordCount()));
         long databaseBytes = estimate.dataBytes() + Math.min(estimate.dataBytes(), REWRITE_BYTES_MAX);
-        if (Files.getFileStore(dataDir.member()).equals(Files.getFileStore(dataDir.wal()))) {
+        if (DiskSpace.isShared(dataDir.member(), dataDir.wal())) {
             checkDisk(dataDir.member(), databaseBytes + estimate.logDiskBytes());
         } else {
             checkDisk(dataDir.member(), databaseBytes);

@@ -2,6 +2,7 @@ package dev.binnacle.replication.disk;
 
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.replication.config.MemberPaths;
+import dev.binnacle.replication.storage.DiskSpace;
 import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.statemachine.file.DurableFiles;
 import java.io.IOException;
@@ -40,9 +41,7 @@ final class SetAsideFiles {
     SetAsideFiles(MemberPaths dataDir, DatabaseNames names) throws IOException {
         this.log = new Part(dataDir.log(), MemberPaths.setAsideByHealing(dataDir.wal()), MemberPaths::isOfLog);
         Path kv = dataDir.database();
-        boolean isOnOtherDisk = DurableFiles.exists(kv)
-                && DurableFiles.hasPosix()
-                && !Files.getAttribute(kv, "unix:dev").equals(Files.getAttribute(dataDir.member(), "unix:dev"));
+        boolean isOnOtherDisk = DurableFiles.exists(kv) && !DiskSpace.isShared(kv, dataDir.member());
         Path aside = isOnOtherDisk
                 ? MemberPaths.setAsideByHealing(kv)
                 : MemberPaths.setAsideByHealing(dataDir.member()).resolve(kv.getFileName());
@@ -83,8 +82,14 @@ final class SetAsideFiles {
         for (Path entry : database.files()) {
             neededBytes += FREE_SPACE_FACTOR * sizeOf(entry);
         }
-        return !DurableFiles.exists(database.directory)
-                || Files.getFileStore(database.directory).getUsableSpace() >= neededBytes;
+        if (!DurableFiles.exists(database.directory)) {
+            return true;
+        }
+        DiskSpace space = DiskSpace.of(database.directory);
+        if (space.sizeBytes() == 0) {
+            throw new IOException("the disk of " + database.directory + " does not tell its free space");
+        }
+        return space.freeBytes() >= neededBytes;
     }
 
     private static void remove(Part part, boolean isKept) throws IOException {

@@ -1,6 +1,9 @@
 package dev.binnacle.replication.storage;
 
+import dev.binnacle.statemachine.file.DurableFiles;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The size of a file system, and how much of it a member can still use. */
@@ -8,9 +11,16 @@ public record DiskSpace(long sizeBytes, long freeBytes) {
     private static final long RESERVE_BYTES_MAX = 320L << 20;
     private static final int RESERVE_FRACTION = 16;
 
+    /** Both figures are 0 if the file system does not tell them. */
     public static DiskSpace of(Path directory) {
         File file = directory.toFile();
         return new DiskSpace(file.getTotalSpace(), file.getUsableSpace());
+    }
+
+    /** Whether both directories are on one file system. Without POSIX, that is assumed. */
+    public static boolean isShared(Path one, Path other) throws IOException {
+        return !DurableFiles.hasPosix()
+                || Files.getAttribute(one, "unix:dev").equals(Files.getAttribute(other, "unix:dev"));
     }
 
     /**

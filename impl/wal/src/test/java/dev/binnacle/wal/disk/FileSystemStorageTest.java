@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -77,7 +78,7 @@ class FileSystemStorageTest {
         Path path = Files.write(temp.resolve("f"), new byte[PAGE_BYTES]);
         Process dd = new ProcessBuilder("dd", "if=" + path, "of=/dev/null", "iflag=direct", "bs=4096", "status=none")
                 .start();
-        boolean isPossible = dd.waitFor() == 0;
+        boolean isPossible = dd.waitFor() == 0 && fileSystemOf(path).isPresent();
 
         try (StorageFile file = storage.openUncached(path)) {
             assertThat(file instanceof UncachedFile).isEqualTo(isPossible);
@@ -114,10 +115,19 @@ class FileSystemStorageTest {
 
     @Test
     void zeros_reserve_space_only_on_file_systems_that_are_known_to_write_in_place() throws IOException {
-        boolean isKnown = Files.getFileStore(temp).type().matches("ext[234]|xfs|tmpfs");
+        boolean isKnown = fileSystemOf(temp).orElse("").matches("ext[234]|xfs|tmpfs");
 
         assertThat(storage.reservesSpace(temp)).isEqualTo(isKnown);
         assertThat(storage.reservesSpace(Path.of("/proc"))).isFalse();
         assertThat(storage.reservesSpace(temp.resolve("missing"))).isFalse();
+    }
+
+    /** Returns nothing if the mount is not visible, as in a changed root directory. */
+    private static Optional<String> fileSystemOf(Path path) {
+        try {
+            return Optional.of(Files.getFileStore(path).type());
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 }
