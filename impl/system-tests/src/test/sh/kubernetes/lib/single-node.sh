@@ -55,6 +55,15 @@ END
     kubectl wait --for create node/node --timeout 3m >/dev/null
 }
 
+# Helm's --wait can miss a deletion in the foreground, and then fails: https://github.com/helm/helm/issues/31766
+await_deletions() { await 'the deletion of the release' 300 has_no_deletion; }
+
+has_no_deletion() {
+    local times
+    times=$(kubectl get all,configmaps,secrets,serviceaccounts,networkpolicies,poddisruptionbudgets \
+        -o 'jsonpath={.items[*].metadata.deletionTimestamp}') && [ -z "$times" ]
+}
+
 # Stands in for a provisioner. Unlike those of the type hostPath, these volumes get the group of their pod.
 create_volumes() { # count
     local i
