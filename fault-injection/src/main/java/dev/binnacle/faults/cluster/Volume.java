@@ -6,7 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.locks.LockSupport;
+import java.nio.file.StandardCopyOption;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +15,6 @@ import org.jspecify.annotations.Nullable;
  * slowed down and shut down.
  */
 public final class Volume {
-    private static final int REMOUNTS_MAX = 50;
-    private static final long REMOUNT_INTERVAL_NS = 100_000_000L;
-
     private static final long SIZE_BYTES = 1L << 30; // sparse: uses only the space that is written
     private static final long FREE_BYTES_WHEN_FULL = 64L << 10;
     /** Calls EXT4_IOC_SHUTDOWN with flag 2, which does not even write ext4's journal. */
@@ -148,16 +146,24 @@ public final class Volume {
     public void restorePower() throws IOException {
         Shell.run("umount", directory.toString());
         mount();
-        // A container that is just starting, even of another campaign, briefly holds a copy of every mount. Then
-        // the failed file system is mounted again, and another attempt is needed.
-        for (int attempts = 0; isWriteFailing() && attempts < REMOUNTS_MAX; attempts++) {
-            LockSupport.parkNanos(REMOUNT_INTERVAL_NS);
-            Shell.run("umount", directory.toString());
-            mount();
+        if (isWriteFailing()) {
+            mountCopy();
         }
         if (isWriteFailing() && !isFull()) {
-            throw new IOException("the disk at " + directory + " still fails after " + REMOUNTS_MAX + " new mounts");
+            throw new IOException("the disk at " + directory + " still fails after it was mounted again");
         }
+    }
+
+    /**
+     * Another mount namespace, such as that of a container, can keep the failed file system alive, and a mount of the
+     * same image then gets that one again. Its last writes may come at any time, so they must not reach the new one.
+     */
+    private void mountCopy() throws IOException {
+        Path copy = Path.of(image + ".copy");
+        Shell.run("umount", directory.toString());
+        Shell.run("cp", "--sparse=always", String.valueOf(image), copy.toString());
+        Files.move(copy, Objects.requireNonNull(image), StandardCopyOption.REPLACE_EXISTING);
+        mount();
     }
 
     void close() throws IOException {
