@@ -34,6 +34,7 @@ final class ChangeMerger {
     private final NavigableMap<String, SealedChanges> written = new TreeMap<>();
     private long writtenBytes;
     private long waitingCount;
+    private long newestIndex; // of the files that were listed or added; 0 if there were none
     private boolean isDue = true;
 
     // owned by the thread that merges
@@ -51,7 +52,14 @@ final class ChangeMerger {
                 && written.put(file.file().name(), file) == null) {
             writtenBytes += file.bytes().length;
         }
-        isDue |= ++waitingCount > policy.mergeCount() || hasEnoughBytes();
+        // A former leader may have written the files in between, and only a listing counts those.
+        boolean followsUnknownFiles = newestIndex > 0 && file.file().fromIndex() > newestIndex;
+        isDue |= ++waitingCount > policy.mergeCount() || hasEnoughBytes() || followsUnknownFiles;
+        onSeen(file.file());
+    }
+
+    private synchronized void onSeen(BackupFile.Changes file) {
+        newestIndex = Math.max(newestIndex, file.point().index());
     }
 
     synchronized boolean isDue() {
@@ -93,6 +101,7 @@ final class ChangeMerger {
         List<BackupFile.Changes> files = new ArrayList<>();
         folder.forEachAfter(
                 FileKind.CHANGES, lastDamaged, file -> files.add(file) && files.size() < BackupTarget.PAGE_SIZE);
+        files.forEach(this::onSeen);
         long missingBefore = findMissing(files);
         String damagedBefore = lastDamaged;
         int next = 0;
