@@ -86,6 +86,9 @@ final class SetAsideFiles {
             return true;
         }
         DiskSpace space = DiskSpace.of(database.directory);
+        if (space.freeBytes() == 0) {
+            space = DiskSpace.of(database.directory); // a call that fails also gives 0
+        }
         if (space.sizeBytes() == 0) {
             throw new IOException("the disk of " + database.directory + " does not tell its free space");
         }
