@@ -40,7 +40,7 @@
     <module>impl/datadir</module>
     <module>impl/node</module>
     <module>impl/server</module>
-    <module>impl/recovery</module>
+    <module>impl/backup-commands</module>
     <module>impl/simulation</module>
     <module>impl/mutation</module>
     <module>reports</module>
@@ -108,8 +108,8 @@
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <pitest.version>1.30.2</pitest.version>
 
-    <!-- By default, only the quick tests run. "slow" is the former name of "processes". -->
-    <excludedGroups>full,processes,slow,exhaustive</excludedGroups>
+    <!-- By default, only the quick tests run. -->
+    <excludedGroups>full,processes,exhaustive</excludedGroups>
     <binnacle.size>small</binnacle.size>
     <root.dir>${maven.multiModuleProjectDirectory}</root.dir>
     <!-- Lint names that only newer compilers know; set by the profile at the end. -->
@@ -175,7 +175,7 @@
       </dependency>
       <dependency>
         <groupId>dev.binnacle</groupId>
-        <artifactId>binnacle-recovery</artifactId>
+        <artifactId>binnacle-backup-commands</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -816,7 +816,7 @@
         </property>
       </activation>
       <properties>
-        <excludedGroups>processes,slow,exhaustive</excludedGroups>
+        <excludedGroups>processes,exhaustive</excludedGroups>
         <binnacle.size>full</binnacle.size>
       </properties>
     </profile>
@@ -824,17 +824,7 @@
       <!-- Runs the tests that start processes instead of the others; with -Dgroups=exhaustive, the nightly ones. -->
       <id>processes</id>
       <properties>
-        <groups>processes,slow</groups>
-        <excludedGroups>none</excludedGroups>
-        <binnacle.size>full</binnacle.size>
-        <jvm.args.compiler/>
-      </properties>
-    </profile>
-    <profile>
-      <!-- The former name of the profile above. -->
-      <id>slow</id>
-      <properties>
-        <groups>processes,slow</groups>
+        <groups>processes</groups>
         <excludedGroups>none</excludedGroups>
         <binnacle.size>full</binnacle.size>
         <jvm.args.compiler/>

@@ -60,7 +60,7 @@
 
   <build>
     <plugins>
-      <!-- Recorded data dirs of etcd, for the tests of impl/recovery. The launcher expects one jar in target. -->
+      <!-- Recorded data dirs of etcd, for the tests of impl/backup-commands. The launcher expects one jar in target. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

@@ -55,7 +55,7 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-recovery</artifactId>
+      <artifactId>binnacle-backup-commands</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>

@@ -34,7 +34,7 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-recovery</artifactId>
+      <artifactId>binnacle-backup-commands</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

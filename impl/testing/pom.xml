@@ -48,7 +48,7 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-recovery</artifactId>
+      <artifactId>binnacle-backup-commands</artifactId>
       <optional>true</optional>
       <exclusions>
         <exclusion>

@@ -29,7 +29,7 @@ class SuiteTableTest {
     void every_suite_runs_in_the_gate_or_at_night_or_for_a_release() {
         String scripts = read(".ci/run") + read(".ci/extended") + read(".ci/release");
 
-        assertThat(matches("(?m)^\\| `([a-z][\\w-]*)` \\| (?!the former name)", section("Suites")))
+        assertThat(matches("(?m)^\\| `([a-z][\\w-]*)` \\| ", section("Suites")))
                 .isNotEmpty()
                 .isSubsetOf(matches("system-tests/run\"? ([\\w-]+)", scripts));
     }

@@ -30,7 +30,7 @@ final class SampleRun {
             "impl/node",
             "impl/backup",
             "impl/etcd",
-            "impl/recovery");
+            "impl/backup-commands");
 
     private static final long BASELINE_CPU_MS_MAX = 300_000;
     private static final long BASELINE_IDLE_MS_MAX = 60_000;

@@ -79,7 +79,7 @@ class MutationScoreTest {
     void each_mutated_module_has_one_minimum() throws IOException {
         List<String> mutated = SampleRun.TESTED_MODULES.stream()
                 .map(module -> module.substring("impl/".length()))
-                .filter(module -> !module.equals("recovery")) // only its tests are used
+                .filter(module -> !module.equals("backup-commands")) // only its tests are used
                 .toList();
 
         assertThat(MinimumScores.parse(Files.readString(Path.of("../..", MinimumScores.FILE))))

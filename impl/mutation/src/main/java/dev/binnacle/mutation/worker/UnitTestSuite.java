@@ -33,7 +33,7 @@ final class UnitTestSuite implements CheckSuite {
                 .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(testClasses)))
                 .filters(
                         ClassNameFilter.includeClassNamePatterns(".*(Test|Properties)"),
-                        TagFilter.excludeTags("processes", "slow", "exhaustive"))
+                        TagFilter.excludeTags("processes", "exhaustive"))
                 .build());
         List<String> names = new ArrayList<>();
         for (TestIdentifier engine : plan.getRoots()) {

@@ -37,7 +37,7 @@ enum Layer {
     DATADIR,
     NODE,
     SERVER,
-    RECOVERY,
+    BACKUPCOMMANDS,
     SIMULATION,
     MUTATION,
     FAULTS,
@@ -55,7 +55,8 @@ enum Layer {
             case WAL_LOG -> List.of(RAFT, WAL_FORMAT);
             case BACKEND -> List.of(STATEMACHINE, STORE);
             case BACKUP -> List.of(STATEMACHINE, STORE, BACKEND);
-            case RECOVERY -> replicationAnd(CLI, STORE, WAL_FORMAT, BACKEND, BACKUP, ETCD, INSPECT, CONFIG, DATADIR);
+            case BACKUPCOMMANDS ->
+                replicationAnd(CLI, STORE, WAL_FORMAT, BACKEND, BACKUP, ETCD, INSPECT, CONFIG, DATADIR);
             case ETCD -> List.of(STATEMACHINE, STORE, TLS);
             case TRANSLATION -> List.of(ETCD, CHECKER);
             case INSPECT -> List.of(STATEMACHINE, CLI, STORE, BACKEND, BACKUP, TLS, ETCD, DIAGNOSIS);
@@ -79,7 +80,7 @@ enum Layer {
                         DATADIR,
                         NODE,
                         SERVER,
-                        RECOVERY);
+                        BACKUPCOMMANDS);
             case CONFIG -> List.of(REPLICATION, TLS, RAFT, BACKUP, TRANSPORT, ETCD);
             case DATADIR ->
                 replicationAnd(RAFT, STORE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, BACKEND, BACKUP, ETCD, CONFIG);

@@ -1,10 +1,10 @@
 package dev.binnacle.testing.server;
 
+import dev.binnacle.backupcommands.RestoreCommand;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.FlagOptions;
 import dev.binnacle.config.MemberConfig;
-import dev.binnacle.recovery.RestoreCommand;
 import dev.binnacle.replication.config.StartException;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,5 +1,0 @@
-/** A cluster of etcd as the source of a backup, by its snapshots and a watch of all keys. */
-@NullMarked
-package dev.binnacle.recovery.etcd;
-
-import org.jspecify.annotations.NullMarked;
