@@ -1,5 +1,6 @@
 package dev.binnacle.config;
 
+import dev.binnacle.cli.GoDuration;
 import dev.binnacle.config.MemberConfig.AuthSettings;
 import dev.binnacle.config.MemberConfig.AuthSettings.SignedTokens;
 import dev.binnacle.etcd.auth.PasswordHasher;

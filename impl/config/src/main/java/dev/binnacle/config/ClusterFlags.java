@@ -110,7 +110,6 @@ final class ClusterFlags {
                 state(),
                 restore(),
                 values.text("initial-cluster-token"),
-                values.formerTokens(),
                 values.bool("strict-reconfig-check"),
                 values.intFrom(0, "max-learners"),
                 discovery);

@@ -68,8 +68,7 @@ public final class ConfigLoader {
         if (hasVariables || flags.keySet().stream().anyMatch(name -> !name.equals("config-file"))) {
             warnings.add("a config file is given: all other flags and variables are ignored");
         }
-        YamlSource.FileSettings settings = YamlSource.read(file, warnings);
-        Map<String, String> values = new HashMap<>(settings.values());
+        Map<String, String> values = YamlSource.read(file, warnings);
         // Ignoring these would leave a new store open to all.
         for (String name : List.of("root-password", "root-password-file")) {
             String value = flags.getOrDefault(
@@ -78,7 +77,7 @@ public final class ConfigLoader {
                 values.putIfAbsent(name, value);
             }
         }
-        return new FlagValues(normalized(values), true, settings.formerTokens());
+        return new FlagValues(normalized(values), true);
     }
 
     private static Map<String, String> mergeEnvironment(

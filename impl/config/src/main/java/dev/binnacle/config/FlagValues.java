@@ -1,5 +1,6 @@
 package dev.binnacle.config;
 
+import dev.binnacle.cli.GoDuration;
 import dev.binnacle.transport.PeerUrl;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -23,26 +24,15 @@ final class FlagValues {
 
     private final Map<String, String> values;
     private final boolean areFromFile;
-    private final List<String> formerTokens;
 
     /** @param areFromFile whether the config file has them, whose rules differ from those of flags and variables */
     FlagValues(Map<String, String> values, boolean areFromFile) {
-        this(values, areFromFile, List.of());
-    }
-
-    FlagValues(Map<String, String> values, boolean areFromFile, List<String> formerTokens) {
-        this.formerTokens = formerTokens;
         this.values = new HashMap<>(values);
         this.areFromFile = areFromFile;
     }
 
     boolean areFromFile() {
         return areFromFile;
-    }
-
-    /** See {@link FormerReadings#tokens}. */
-    List<String> formerTokens() {
-        return formerTokens;
     }
 
     boolean isSet(String name) {

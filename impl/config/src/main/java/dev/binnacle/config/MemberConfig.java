@@ -50,8 +50,7 @@ public record MemberConfig(
                         cluster.state,
                         cluster.token,
                         cluster.checksReconfiguration,
-                        cluster.learnersMax,
-                        cluster.formerTokens),
+                        cluster.learnersMax),
                 new ReplicaConfig.Timing(
                         timing.heartbeatMs,
                         timing.electionMs,
@@ -71,7 +70,6 @@ public record MemberConfig(
                 cluster.state,
                 cluster.restore,
                 token,
-                token.equals(cluster.token) ? cluster.formerTokens : List.of(),
                 cluster.checksReconfiguration,
                 cluster.learnersMax,
                 Optional.empty());
@@ -127,7 +125,6 @@ public record MemberConfig(
      * @param state {@code --initial-cluster-state}
      * @param restore {@code --initial-restore}
      * @param token {@code --initial-cluster-token}
-     * @param formerTokens what earlier releases have made of that token in a config file; usually empty
      * @param checksReconfiguration {@code --strict-reconfig-check}
      * @param learnersMax {@code --max-learners}
      * @param discovery where to find the initial members if {@code --initial-cluster} is not given
@@ -138,13 +135,11 @@ public record MemberConfig(
             ClusterState state,
             Optional<RestoreSource> restore,
             String token,
-            List<String> formerTokens,
             boolean checksReconfiguration,
             int learnersMax,
             Optional<DiscoverySettings> discovery) {
         public InitialClusterSettings {
             initialMembers = Map.copyOf(initialMembers);
-            formerTokens = List.copyOf(formerTokens);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.binnacle.config;
 
 import static dev.binnacle.config.ConfigException.invalid;
 
+import dev.binnacle.cli.GoDuration;
 import dev.binnacle.config.FeatureGates.Gate;
 import dev.binnacle.config.MemberConfig.AutoCompactionSettings;
 import dev.binnacle.config.MemberConfig.CorruptionCheckSettings;

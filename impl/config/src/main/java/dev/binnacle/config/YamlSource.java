@@ -48,13 +48,9 @@ final class YamlSource {
     private final ConfigDocument document;
     private final List<String> warnings;
     private final Map<String, String> values = new HashMap<>();
-    private final FormerReadings formerReadings = new FormerReadings();
 
-    /**
-     * @param values by the name of their flag
-     * @param formerTokens see {@link FormerReadings#tokens}
-     */
-    record FileSettings(Map<String, String> values, List<String> formerTokens) {}
+    /** By flag: what YAML's own rules make of its text, such as 7 of 007. */
+    private final Map<String, String> yamlReadings = new HashMap<>();
 
     private YamlSource(Path file, List<String> warnings) throws ConfigException {
         this.file = file;
@@ -98,12 +94,37 @@ final class YamlSource {
         return keys;
     }
 
-    /** @param warnings receives the keys that are unknown and therefore ignored, as in etcd */
-    static FileSettings read(Path file, List<String> warnings) throws ConfigException {
+    /**
+     * Returns the values by the name of their flag.
+     *
+     * @param warnings receives the keys that are unknown and therefore ignored, as in etcd
+     */
+    static Map<String, String> read(Path file, List<String> warnings) throws ConfigException {
         YamlSource source = new YamlSource(file, warnings);
         source.putAll("", source.document.settings());
-        source.formerReadings.applyTo(source.values, warnings);
-        return new FileSettings(source.values, source.formerReadings.tokens());
+        source.requireOneDirectory("wal-dir", "");
+        if (source.values.containsKey("data-dir")) {
+            source.requireOneDirectory("data-dir", "");
+        } else {
+            source.requireOneDirectory("name", ".etcd");
+        }
+        return source.values;
+    }
+
+    /** A member whose files are in {@code 7.etcd} must not begin anew in {@code 007.etcd}. */
+    private void requireOneDirectory(String flag, String suffix) throws ConfigException {
+        String typed = values.get(flag);
+        String reading = yamlReadings.get(flag);
+        if (reading == null || reading.equals(typed)) {
+            return;
+        }
+        String[] files = Path.of(reading + suffix).toFile().list();
+        if (files != null && files.length > 0) {
+            throw ConfigException.invalid(flag + " in " + file + " is " + typed + ", which YAML also reads as "
+                    + reading + ", and the directory " + reading + suffix + " has files. To keep them, write " + flag
+                    + ": \"" + reading + "\"; to use " + typed + suffix + " instead, write " + flag + ": \"" + typed
+                    + "\"");
+        }
     }
 
     private void putAll(String prefix, List<NodeTuple> entries) throws ConfigException {
@@ -153,7 +174,7 @@ final class YamlSource {
                 if (COUNTS.contains(flag.resolved().name())) {
                     yield reading instanceof Number ? plain(reading) : typed;
                 }
-                formerReadings.add(flag.name(), typed, reading);
+                yamlReadings.put(flag.name(), reading.toString());
                 yield typed;
             }
         };
@@ -161,7 +182,6 @@ final class YamlSource {
 
     private String listText(Flag flag, SequenceNode list) throws ConfigException {
         List<String> items = new ArrayList<>();
-        List<String> readings = new ArrayList<>();
         for (Node item : list.getValue()) {
             if (!(item instanceof ScalarNode scalar)) {
                 if (flag.hasNoEffect() || SECRETS.contains(flag.name())) {
@@ -171,13 +191,10 @@ final class YamlSource {
                         + ConfigDocument.lineOf(item) + "; put text with brackets or colons in quotes");
             }
             items.add(scalar.getValue());
-            readings.add(String.valueOf(document.valueOf(scalar)));
         }
-        String typed = SECRETS.contains(flag.name()) && list.getFlowStyle() == FlowStyle.FLOW
+        return SECRETS.contains(flag.name()) && list.getFlowStyle() == FlowStyle.FLOW
                 ? document.typed(list)
                 : String.join(",", items);
-        formerReadings.add(flag.name(), typed, String.join(",", readings));
-        return typed;
     }
 
     /** Helm writes large whole numbers as in 8e+09. */

@@ -8,16 +8,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A config file as people write it, and as earlier releases have read it. */
+/** A config file as people write it. */
 class TypedTextTest {
     @TempDir
     Path directory = Path.of("set by JUnit");
@@ -74,11 +72,7 @@ class TypedTextTest {
     @Test
     void a_password_keeps_its_brackets_and_is_in_no_warning() throws IOException, ConfigException {
         assertThat(load("root-password: [a, b]").config().auth().rootPassword()).isEqualTo("[a, b]");
-        assertThat(load("root-password: 01234567").warnings())
-                .singleElement()
-                .asString()
-                .contains("keeps the changed password")
-                .doesNotContain("1234567", "342391");
+        assertThat(load("root-password: 01234567").warnings()).isEmpty();
     }
 
     @ParameterizedTest
@@ -107,69 +101,22 @@ class TypedTextTest {
         assertThat(loaded.warnings()).isEmpty();
     }
 
-    private List<String> formerTokens(String token) throws IOException, ConfigException {
-        return load("initial-cluster-token: " + token)
-                .config()
-                .replica()
-                .cluster()
-                .formerTokens();
-    }
-
-    @Test
-    void only_a_token_that_earlier_releases_have_changed_has_former_readings() throws IOException, ConfigException {
-        assertThat(formerTokens("0123")).containsExactly("83");
-        assertThat(formerTokens("'0123'")).isEmpty();
-        assertThat(formerTokens("123")).isEmpty();
-    }
-
-    @Test
-    void a_date_has_a_former_reading_for_each_time_zone() throws IOException, ConfigException {
-        assertThat(formerTokens("2027-01-03"))
-                .contains(
-                        "Sun Jan 03 00:00:00 UTC 2027",
-                        "Sun Jan 03 00:00:00 GMT 2027",
-                        "Sun Jan 03 01:00:00 CET 2027",
-                        "Sun Jan 03 01:00:00 GMT+01:00 2027",
-                        "Sat Jan 02 16:00:00 PST 2027");
-    }
-
-    @Test
-    void a_name_stays_changed_if_the_initial_cluster_has_only_that() throws IOException, ConfigException {
-        String file = "name: 007\ninitial-cluster: %s=http://localhost:2380";
-
-        assertThat(load(file.formatted("7")).config().cluster().memberName()).isEqualTo("7");
-        assertThat(load(file.formatted("007")).config().cluster().memberName()).isEqualTo("007");
-    }
-
-    /** The readings are relative paths in real files. Absolute ones keep the test out of the working directory. */
-    private String dataDirFor(String flag) {
-        FormerReadings readings = new FormerReadings();
-        readings.add(flag, directory + "/007", directory + "/7");
-        Map<String, String> values = new HashMap<>(Map.of(flag, directory + "/007"));
-        readings.applyTo(values, new ArrayList<>());
-        return values.getOrDefault("data-dir", "default").replace(directory + "/", "");
-    }
-
-    @Test
-    void a_data_dir_that_an_earlier_release_has_named_stays_in_use() throws IOException {
-        assertThat(dataDirFor("data-dir")).isEqualTo("007");
-
-        Files.createDirectory(directory.resolve("7"));
-        assertThat(dataDirFor("data-dir")).as("an emptied volume").isEqualTo("7");
-
-        Files.createDirectories(directory.resolve("007/member"));
-        assertThat(dataDirFor("data-dir")).as("the only one with data").isEqualTo("007");
-
-        Files.createDirectory(directory.resolve("7/member"));
-        assertThat(dataDirFor("data-dir")).as("as in the earlier release").isEqualTo("7");
-    }
-
-    @Test
-    void so_does_one_that_it_has_derived_from_the_name() throws IOException {
-        assertThat(dataDirFor("name")).isEqualTo("default");
-
-        Files.createDirectories(directory.resolve("7.etcd/member"));
-        assertThat(dataDirFor("name")).isEqualTo("7.etcd");
+    /** Only a relative path can look like a number, so this test needs a folder in the working directory. */
+    @ParameterizedTest
+    @CsvSource({"name, 01777, 1023.etcd", "data-dir, 01776, 1022", "wal-dir, 01775, 1021"})
+    void a_member_does_not_begin_anew_beside_the_files_of_another_reading(String flag, String typed, Path other)
+            throws IOException, ConfigException {
+        Path files = Files.createDirectories(other.resolve("member"));
+        try {
+            assertThatThrownBy(() -> load(flag + ": " + typed))
+                    .hasMessageContaining("the directory " + other + " has files")
+                    .hasMessageContaining(flag + ": \"" + typed + "\"");
+            assertThat(load(flag + ": \"" + typed + "\"").warnings()).isEmpty();
+        } finally {
+            Files.delete(files);
+            Files.delete(other);
+        }
+        assertThat(load(flag + ": " + typed).warnings()).isEmpty();
     }
 
     @ParameterizedTest

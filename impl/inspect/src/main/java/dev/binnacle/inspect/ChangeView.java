@@ -2,6 +2,7 @@ package dev.binnacle.inspect;
 
 import static dev.binnacle.inspect.TextTable.number;
 
+import dev.binnacle.backup.console.Times;
 import dev.binnacle.inspect.keys.ChangeLog;
 import dev.binnacle.inspect.keys.ChangeLog.Change;
 import dev.binnacle.inspect.keys.RevisionClock;
@@ -13,7 +14,6 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -67,13 +67,11 @@ final class ChangeView {
     }
 
     private static Duration duration(String text) throws IOException {
-        if (!text.matches("[0-9]+(s|m|h|d)")) {
-            throw new InspectionException(
-                    "--since takes a revision or a duration such as 90s, 10m, 1h or 2d, not '" + text + "'");
+        try {
+            return Times.parseDuration(text, Duration.ZERO);
+        } catch (IllegalArgumentException e) {
+            throw new InspectionException("--since takes a revision or a duration: " + e.getMessage());
         }
-        return text.endsWith("d")
-                ? Duration.ofDays(Long.parseLong(text.substring(0, text.length() - 1)))
-                : Duration.parse("PT" + text.toUpperCase(Locale.ROOT));
     }
 
     private void printHeading(long start, List<Change> changes) {

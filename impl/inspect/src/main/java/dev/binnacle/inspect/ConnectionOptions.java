@@ -1,5 +1,6 @@
 package dev.binnacle.inspect;
 
+import dev.binnacle.cli.GoDuration;
 import dev.binnacle.inspect.source.ClusterClient;
 import dev.binnacle.inspect.source.InspectionException;
 import dev.binnacle.tls.KeyPairFiles;
@@ -126,11 +127,11 @@ public final class ConnectionOptions {
 
     /** Reads the value of a flag such as {@code --dial-timeout}. */
     public static long milliseconds(String flag, String duration) throws IOException {
-        if (!duration.matches("[0-9]{1,6}(ms|s|m)")) {
-            throw new InspectionException(flag + " takes a duration such as 500ms or 5s, not '" + duration + "'");
-        }
-        long number = Long.parseLong(duration.replaceAll("[a-z]", ""));
-        return Math.max(1, duration.endsWith("ms") ? number : duration.endsWith("m") ? number * 60_000 : number * 1000);
+        long ns = GoDuration.parseNs(duration)
+                .filter(parsed -> parsed >= 0)
+                .orElseThrow(() -> new InspectionException(
+                        flag + " takes a duration such as 500ms or 1m30s, not '" + duration + "'"));
+        return Math.max(1, ns / 1_000_000);
     }
 
     /** Flags, with variables for those that are not given. */

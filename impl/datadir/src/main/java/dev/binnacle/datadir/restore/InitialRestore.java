@@ -12,7 +12,6 @@ import dev.binnacle.backup.read.StateFinder;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.RestoreSource;
 import dev.binnacle.datadir.disk.OtherData;
-import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.membership.InitialData;
 import dev.binnacle.replication.membership.SurvivorRestore;
@@ -23,10 +22,8 @@ import dev.binnacle.statemachine.members.ClusterMember;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -126,13 +123,13 @@ public final class InitialRestore implements InitialData {
     /** A restore with these flags would have begun a timeline with their id. */
     private boolean areLaterOnesOfOtherClusters(Timeline restored, List<String> timelines, BackupTarget target)
             throws IOException {
-        Set<Long> clusterIds = clusterIdsOfFlags();
-        if (!clusterIds.contains(restored.clusterId())) {
+        long clusterId = clusterIdOfFlags();
+        if (restored.clusterId() != clusterId) {
             return false;
         }
         List<String> ofOthers = catalogOf(target).timelines().stream()
                 .map(TimelineFolder::timeline)
-                .filter(timeline -> timeline.isDescribed() && !clusterIds.contains(timeline.clusterId()))
+                .filter(timeline -> timeline.isDescribed() && timeline.clusterId() != clusterId)
                 .map(Timeline::name)
                 .toList();
         return timelines.stream()
@@ -140,18 +137,9 @@ public final class InitialRestore implements InitialData {
                 .allMatch(ofOthers::contains);
     }
 
-    /** With those that an earlier release has computed from the same flags. */
-    private Set<Long> clusterIdsOfFlags() throws IOException {
-        ReplicaConfig replica = config.replica();
+    private long clusterIdOfFlags() throws IOException {
         try {
-            Set<Long> ids = new HashSet<>();
-            ids.add(InitialState.ofNewCluster(replica).identity().clusterId());
-            for (String token : replica.cluster().formerTokens()) {
-                ids.add(InitialState.ofNewCluster(replica.withToken(token))
-                        .identity()
-                        .clusterId());
-            }
-            return ids;
+            return InitialState.ofNewCluster(config.replica()).identity().clusterId();
         } catch (StartException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -159,7 +147,7 @@ public final class InitialRestore implements InitialData {
 
     private String offerRestore(BackupTarget target) {
         try {
-            return new RestoreAdvice(catalogOf(target), clusterIdsOfFlags(), clock.wallTimeMs()).text();
+            return new RestoreAdvice(catalogOf(target), clusterIdOfFlags(), clock.wallTimeMs()).text();
         } catch (IOException e) {
             return "name a state of it with --initial-restore (" + e.getMessage() + ")";
         }

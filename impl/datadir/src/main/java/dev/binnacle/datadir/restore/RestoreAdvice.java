@@ -8,15 +8,14 @@ import dev.binnacle.backup.read.StateFinder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Tells an operator which state of a backup to restore. The newest one may be of another cluster that had the same
  * URL, so this recommends a state only if no other can be meant, and lists the choices otherwise.
  *
- * @param clusterIds that follow from the flags of this member
+ * @param clusterId that follows from the flags of this member
  */
-record RestoreAdvice(Catalog catalog, Set<Long> clusterIds, long nowMs) {
+record RestoreAdvice(Catalog catalog, long clusterId, long nowMs) {
     private static final int CHOICES_MAX = 5;
 
     String text() throws IOException {
@@ -42,8 +41,7 @@ record RestoreAdvice(Catalog catalog, Set<Long> clusterIds, long nowMs) {
     }
 
     private boolean mayBeOwn(TimelineFolder folder) {
-        return !folder.timeline().isDescribed()
-                || clusterIds.contains(folder.timeline().clusterId());
+        return !folder.timeline().isDescribed() || folder.timeline().clusterId() == clusterId;
     }
 
     /**

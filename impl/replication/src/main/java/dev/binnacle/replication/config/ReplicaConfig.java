@@ -20,25 +20,11 @@ public record ReplicaConfig(
         clientUrls = List.copyOf(clientUrls);
     }
 
-    /** These settings with another token, which has no former readings. */
-    public ReplicaConfig withToken(String token) {
-        Cluster changed = new Cluster(
-                cluster.memberName,
-                cluster.initialMembers,
-                cluster.state,
-                token,
-                cluster.checksReconfiguration,
-                cluster.learnersMax);
-        return new ReplicaConfig(paths, peerUrls, clientUrls, changed, timing, storage);
-    }
-
     /**
      * @param initialMembers the peer URLs of each member, by name; they count only while the data dir is empty
      * @param state what an empty member may do
      * @param token gives clusters with the same URLs different ids
      * @param checksReconfiguration whether changes of the members that could cost the quorum are refused
-     * @param formerTokens what an earlier release may have made of the token, first on this machine; empty if it has
-     *     read the token as this release does
      */
     public record Cluster(
             String memberName,
@@ -46,27 +32,9 @@ public record ReplicaConfig(
             ClusterState state,
             String token,
             boolean checksReconfiguration,
-            int learnersMax,
-            List<String> formerTokens) {
+            int learnersMax) {
         public Cluster {
             initialMembers = Collections.unmodifiableSortedMap(new TreeMap<>(initialMembers));
-            formerTokens = List.copyOf(formerTokens);
-        }
-
-        /** For a token that all releases read alike. */
-        public Cluster(
-                String memberName,
-                Map<String, List<URI>> initialMembers,
-                ClusterState state,
-                String token,
-                boolean checksReconfiguration,
-                int learnersMax) {
-            this(memberName, initialMembers, state, token, checksReconfiguration, learnersMax, List.of());
-        }
-
-        /** The token whose hash a running member sends: the one that a peer of any release recognizes. */
-        public String announcedToken() {
-            return formerTokens.isEmpty() ? token : formerTokens.get(0);
         }
 
         /** The peer URLs of the other initial members. */

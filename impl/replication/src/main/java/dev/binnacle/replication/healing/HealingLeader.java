@@ -75,7 +75,7 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
         this.admission = admission;
         this.identity = node.identity();
         this.release = node.release();
-        this.tokenHash = ClusterIds.ofToken(node.config().cluster().announcedToken());
+        this.tokenHash = ClusterIds.ofToken(node.config().cluster().token());
         this.state = node.state();
         this.consensus = node.consensus();
         this.applier = node.applier();

@@ -52,10 +52,9 @@ public final class Bootstrap {
     private final PeerClient client;
     private final Worker worker;
     private final Clock clock;
+    private final ReplicaConfig config;
     private final Ports ports;
     private final CompletableFuture<Optional<InitialState>> result = new CompletableFuture<>();
-
-    private ReplicaConfig config;
     private String reported = "";
     private long reportedNs;
     private boolean isVolumeClear;
@@ -215,19 +214,8 @@ public final class Bootstrap {
         boolean awaitsAll = config.cluster().state() != ClusterState.EXISTING;
         long deadlineNs = clock.nowNs() + REQUEST_TIMEOUT.toNanos();
         var unused = client.askForMembers(rounds.urlsToAsk(), REQUEST_TIMEOUT, awaitsAll)
-                .thenAccept(answers -> run(() -> {
-                    String former = FormerToken.usedBy(answers.replies().values(), config.cluster())
-                            .orElse(null);
-                    if (former == null) {
-                        follow(rounds.decide(answers, clock.nowNs() - deadlineNs >= 0, otherData(data)), rounds, data);
-                    } else {
-                        LOG.warn(
-                                "the other members use the token as an earlier release has read it, \"{}\", and this member does the same",
-                                former);
-                        config = config.withToken(former);
-                        ask(new FoundingRounds(config, files, client.addresses(), data.source()), data);
-                    }
-                }));
+                .thenAccept(answers -> run(() -> follow(
+                        rounds.decide(answers, clock.nowNs() - deadlineNs >= 0, otherData(data)), rounds, data)));
     }
 
     private void follow(FoundingRounds.Decision decision, FoundingRounds rounds, InitialData data)

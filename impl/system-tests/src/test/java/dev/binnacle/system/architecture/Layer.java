@@ -81,7 +81,7 @@ enum Layer {
                         NODE,
                         SERVER,
                         BACKUPCOMMANDS);
-            case CONFIG -> List.of(REPLICATION, TLS, RAFT, BACKUP, TRANSPORT, ETCD);
+            case CONFIG -> List.of(CLI, REPLICATION, TLS, RAFT, BACKUP, TRANSPORT, ETCD);
             case DATADIR ->
                 replicationAnd(RAFT, STORE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, BACKEND, BACKUP, ETCD, CONFIG);
             case NODE ->

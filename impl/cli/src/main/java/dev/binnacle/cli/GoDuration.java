@@ -1,4 +1,4 @@
-package dev.binnacle.config;
+package dev.binnacle.cli;
 
 import java.math.BigDecimal;
 import java.util.Optional;
@@ -6,13 +6,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Durations in Go's notation, such as {@code 300ms}, {@code 1.5h}, {@code 2h45m} and {@code 0}. */
-final class GoDuration {
+public final class GoDuration {
     private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d*)?|\\.\\d+)(ns|us|µs|ms|s|m|h)");
 
     private GoDuration() {}
 
     /** Returns nanoseconds, or nothing if {@code text} is not a duration. */
-    static Optional<Long> parseNs(String text) {
+    public static Optional<Long> parseNs(String text) {
         if (text.equals("0")) {
             return Optional.of(0L);
         }
