@@ -44,6 +44,7 @@ final class MemberRun {
     private final Healing healing;
     private final SnapshotWorker snapshots;
     private final Leadership leadership;
+    private final MembershipRequests requests;
     private final MemberList membership;
     private final Service service;
     private final ConsensusAgent consensusAgent;
@@ -81,7 +82,7 @@ final class MemberRun {
 
         // Each feature registers itself. Observers of the applied entries are called in this order.
         this.leadership = new Leadership(context);
-        MembershipRequests requests = new MembershipRequests(context);
+        this.requests = new MembershipRequests(context);
         this.service =
                 instance.attach().apply(new Replica<>(assembly.context, requests, leadership, admission::record));
 
@@ -141,7 +142,10 @@ final class MemberRun {
                 context.peers(),
                 healing.dataDirs(),
                 context.inbox(),
-                this::onRemoval,
+                () -> {
+                    requests.onRemovalConfirmed();
+                    onRemoval();
+                },
                 service::onPeerHttpRequest);
         context.peers().start(environment.network().openPeerPort(storage.identity(), handler));
         List<ClusterMember> members = members();

@@ -48,8 +48,13 @@ public final class MembershipRequests implements MembershipApi {
     private final PeerNetwork peers;
     private final boolean isStrict;
     private final WaitingList<ResponseCallback<?>> waitingPromotions;
+    private final WaitingList<OwnRemoval> ownRemovals;
     private final LongAdder promotions = new LongAdder();
     private final Map<RequestFailure, LongAdder> promotionFailures = new ConcurrentHashMap<>();
+
+    private volatile boolean isRemovalConfirmed;
+
+    private record OwnRemoval(List<ClusterMember> remaining, ResponseCallback<List<ClusterMember>> callback) {}
 
     public MembershipRequests(ReplicaContext<?> node) {
         this.node = node;
@@ -63,6 +68,7 @@ public final class MembershipRequests implements MembershipApi {
                 node.timers(),
                 WAITING_PROMOTION_COUNT_MAX,
                 callback -> callback.fail(RequestFailure.LEARNER_NOT_READY));
+        this.ownRemovals = new WaitingList<>(node.timers(), 1, removal -> removal.callback().fail(RequestFailure.TIMEOUT));
         peers.serve(PROMOTE, this::promoteAsLeader);
         node.metrics()
                 .gauge(
@@ -115,7 +121,32 @@ public final class MembershipRequests implements MembershipApi {
             return;
         }
         consensus.replicateMembershipChange(
-                ConfigurationChange.Kind.REMOVE, targetId, new MemberCommand.RemoveMember(targetId), callback);
+                ConfigurationChange.Kind.REMOVE, targetId, new MemberCommand.RemoveMember(targetId),
+                (remaining, failure) -> {
+                    if (remaining != null && targetId == memberId) {
+                        awaitConfirmation(new OwnRemoval(remaining, callback));
+                    } else {
+                        callback.accept(remaining, failure);
+                    }
+                });
+    }
+
+    /**
+     * After a success, the operator may switch this machine off. But the others may need its vote until one of them
+     * knows that the removal is committed, and this member may be the only one that knows it so far.
+     */
+    private void awaitConfirmation(OwnRemoval removal) {
+        if (ownRemovals.add(removal, node.clock().nowNs() + node.requestTimeoutNs()) == WaitingList.FULL) {
+            removal.callback().fail(RequestFailure.TIMEOUT);
+        } else if (isRemovalConfirmed) {
+            onRemovalConfirmed();
+        }
+    }
+
+    /** Another member has applied the removal of this one. */
+    public void onRemovalConfirmed() {
+        isRemovalConfirmed = true;
+        ownRemovals.removeAll(removal -> removal.callback().succeed(removal.remaining()));
     }
 
     @Override

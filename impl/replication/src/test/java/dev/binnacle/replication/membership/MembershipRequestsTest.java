@@ -89,6 +89,17 @@ class MembershipRequestsTest {
     }
 
     @Test
+    void a_member_reports_its_own_removal_only_when_another_knows_of_it() {
+        Outcome<List<ClusterMember>> removed = remove(1);
+        node.commitProposals();
+        assertThat(removed.isPending()).isTrue();
+
+        requests.onRemovalConfirmed();
+
+        assertThat(removed.value()).map(ClusterMember::memberId).containsExactly(2L, 3L, 4L);
+    }
+
+    @Test
     void an_update_is_answered_with_the_new_urls() {
         Outcome<List<ClusterMember>> updated = node.call(callback -> requests.updateMember(2, NEW_URLS, callback));
         node.commitProposals();

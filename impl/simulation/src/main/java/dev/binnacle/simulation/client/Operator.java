@@ -20,6 +20,7 @@ import dev.binnacle.simulation.machine.Machine;
 import dev.binnacle.simulation.machine.ReplicatedState;
 import dev.binnacle.statemachine.members.ClusterMember;
 import java.net.URI;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,6 +29,9 @@ final class Operator {
     private static final int MAINTENANCE_COUNT = 8;
 
     private final ReplicatedState state;
+
+    /** Of the members whose removal has succeeded. */
+    private final List<String> removedUrls = new ArrayList<>();
 
     Operator(ReplicatedState state) {
         this.state = state;
@@ -60,7 +64,16 @@ final class Operator {
                         ClusterGrpc.getMemberRemoveMethod(),
                         MemberRemoveRequest.newBuilder()
                                 .setID(member.memberId())
-                                .build()));
+                                .build(),
+                        (response, status) -> {
+                            if (response != null) {
+                                removedUrls.addAll(member.peerUrls());
+                            }
+                        }));
+    }
+
+    boolean hasRemoved(Machine machine) {
+        return removedUrls.contains(machine.peerUrl().toString());
     }
 
     void transfer(Machine machine, long which) {

@@ -158,6 +158,11 @@ public final class SimulatedClients {
         operator.add(machine, peerUrl, isLearner);
     }
 
+    /** Whether the operator was told that this machine is no member any more. */
+    public boolean hasRemoved(Machine machine) {
+        return operator.hasRemoved(machine);
+    }
+
     /** A fault begins or ends, or an operator changes the cluster. */
     public void onDisturbance() {
         probe.onDisturbance();

@@ -437,17 +437,27 @@ public final class SimulatedCluster implements Majorities {
             clients.perform(action, machine);
         } else if (members().size() < MEMBER_COUNT_MAX
                 && machines.size() < config.members().voterCount() + SimulationConfig.JOINER_COUNT_MAX) {
-            int number = machines.size() + 1;
-            Machine joiner = addMachine(() -> Optional.of(
-                            members().keySet().stream().map(Machine::number).toList())
-                    .filter(numbers -> numbers.contains(number)));
+            Machine joiner = addMachine(listOfJoiner(machines.size() + 1));
             clients.addMember(machine, joiner.peerUrl(), action.type() == ActionType.ADD_LEARNER);
         } else {
             context.timeline().skip(action, "the simulation has no further machine");
         }
     }
 
-    /** Ends all faults. */
+    /** A new member first starts when it has been added. After its removal, it restarts with the list that it had. */
+    private Supplier<Optional<List<Integer>>> listOfJoiner(int number) {
+        List<Integer> listed = new ArrayList<>();
+        return () -> {
+            List<Integer> numbers = members().keySet().stream().map(Machine::number).toList();
+            if (numbers.contains(number)) {
+                listed.clear();
+                listed.addAll(numbers);
+            }
+            return listed.isEmpty() ? Optional.empty() : Optional.of(List.copyOf(listed));
+        };
+    }
+
+    /** Ends all faults. The operator switches off each machine whose removal has succeeded. */
     public void heal() {
         context.timeline().add(context.events().nowMs(), Timeline.CLUSTER, Timeline.Kind.FAULT, () -> "All faults end");
         delayedCrashes.forEach((machine, action) -> {
@@ -458,6 +468,7 @@ public final class SimulatedCluster implements Majorities {
         clients.stopProbing();
         context.network().heal();
         context.backup().heal();
+        machines.stream().filter(clients::hasRemoved).forEach(Machine::switchOff);
         machines.forEach(Machine::heal);
     }
 }

@@ -394,7 +394,7 @@ public final class Machine {
     // ---- after the loss of the cluster
 
     /** The power fails, and the member is not started again. */
-    void switchOff() {
+    public void switchOff() {
         crashFor(0);
         isRetired = true;
     }
