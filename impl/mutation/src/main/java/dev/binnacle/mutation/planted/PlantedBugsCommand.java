@@ -53,7 +53,7 @@ public final class PlantedBugsCommand extends Subcommand {
 
     @Option(
             names = "--record",
-            description = "Keep the scenario that finds each bug of the simulation in " + KeptScenarios.FOLDER + ".")
+            description = "Keep the scenario that finds each bug of the simulation in " + KeptScenarios.TABLE + ".")
     private boolean isRecording;
 
     @Option(names = "--backend", paramLabel = "<name>", description = "The backend of campaigns (default: auto).")
@@ -83,7 +83,7 @@ public final class PlantedBugsCommand extends Subcommand {
                 Files.createTempDirectory(Files.createDirectories(layout.root().resolve("target/planted-bugs")), "run");
         Path report = Files.writeString(folder.resolve("report.tsv"), "result\tmutant\tcheck\tseconds\tdetails\n");
         List<String> missed = new ArrayList<>();
-        var kept = new KeptScenarios(layout.root().resolve(KeptScenarios.FOLDER), isRecording);
+        var kept = new KeptScenarios(layout.root().resolve(KeptScenarios.TABLE), isRecording);
         try (var compiler = new PatchCompiler(layout, folder);
                 var runs = new PatchedRuns(layout, folder, backend)) {
             for (PlannedTrial planned : plan) {
@@ -100,7 +100,7 @@ public final class PlantedBugsCommand extends Subcommand {
         if (!kept.searched().isEmpty()) {
             out().println(kept.searched().size() + " checks had to search the seeds; "
                     + (isRecording
-                            ? "commit their scenarios in " + KeptScenarios.FOLDER
+                            ? "commit their scenarios in " + KeptScenarios.TABLE
                             : "--record keeps their scenarios"));
         }
         out().println((missed.isEmpty() ? "PASSED: " : "FAILED for " + missed + ": ") + (plan.size() - missed.size())

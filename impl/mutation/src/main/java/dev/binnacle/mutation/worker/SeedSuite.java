@@ -53,19 +53,19 @@ public record SeedSuite(long count) implements CheckSuite {
     }
 
     /**
-     * The scenario of a run of the kind {@code simulation}, {@code invariant} or {@code trace}. If the run names a
-     * file, its number selects a variation of that scenario, and number 1 is the scenario itself.
+     * The scenario of a run of the kind {@code simulation}, {@code invariant} or {@code trace}. If its subject is
+     * {@code SEED VARIATION}, its number counts the variations from that one on.
      */
-    public static SimulationScenario scenarioOf(String name) throws IOException {
-        String[] words = name.strip().split(" ", 3);
+    public static SimulationScenario scenarioOf(String name) {
+        String[] words = name.strip().split(" ", -1);
         long number = Long.parseLong(words[0]);
-        if (words.length == 3) {
-            return ScenarioFormat.parse(Files.readString(Path.of(words[2])))
-                    .delayedBy(VARIATION_MS * Math.toIntExact(number - 1));
-        }
-        return words.length == 1 || words[1].equals("simulation")
-                ? SimulationScenario.generate(number)
-                : SimulationScenario.generateForModels(number);
+        boolean isVariation = words.length == 4;
+        long seed = isVariation ? Long.parseLong(words[2]) : number;
+        SimulationScenario generated = words.length == 1 || words[1].equals("simulation")
+                ? SimulationScenario.generate(seed)
+                : SimulationScenario.generateForModels(seed);
+        int delayCount = isVariation ? Integer.parseInt(words[3]) - 1 + Math.toIntExact(number - 1) : 0;
+        return delayCount == 0 ? generated : generated.delayedBy(VARIATION_MS * delayCount);
     }
 
     private static boolean isTraceAccepted(SimulationScenario scenario) {

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.mutation.ProjectLayout;
 import dev.binnacle.mutation.planted.BugCheck.CheckKind;
-import dev.binnacle.simulation.scenario.ScenarioFormat;
 import dev.binnacle.spec.refinement.CodeProof;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -67,23 +66,18 @@ class CatalogueTest {
     }
 
     @Test
-    void each_kept_scenario_can_be_read_and_belongs_to_one_check() throws IOException {
+    void each_kept_scenario_belongs_to_one_check() throws IOException {
         List<String> names = bugs().stream()
                 .flatMap(bug -> bug.checks().stream()
                         .filter(BugCheck::keepsScenario)
-                        .map(check -> KeptScenarios.fileNameOf(bug.name(), check)))
+                        .map(check -> KeptScenarios.nameOf(bug.name(), check)))
                 .toList();
         assertThat(names).doesNotHaveDuplicates();
 
-        try (Stream<Path> files = Files.list(LAYOUT.root().resolve(KeptScenarios.FOLDER))) {
-            assertThat(files.toList()).isNotEmpty().allSatisfy(file -> {
-                assertThat(names.contains(file.getFileName().toString()))
-                        .as("%s belongs to a check of the catalogue; otherwise delete it", file)
-                        .isTrue();
-                assertThat(ScenarioFormat.parse(Files.readString(file)).faultsMs())
-                        .isNotNegative();
-            });
-        }
+        assertThat(new KeptScenarios(LAYOUT.root().resolve(KeptScenarios.TABLE), false).names())
+                .as("the lines of %s, of which you can delete those without a check", KeptScenarios.TABLE)
+                .isNotEmpty()
+                .isSubsetOf(names);
     }
 
     @Test

@@ -21,7 +21,7 @@ class KeptScenariosTest {
 
     private BugTrial run(Path folder, boolean isRecording, Predicate<SimulationScenario> showsBug) throws IOException {
         playedWithBug.clear();
-        return new KeptScenarios(folder, isRecording).run("example", CHECK, (check, seed, hasBug) -> {
+        return new KeptScenarios(folder.resolve("table"), isRecording).run("example", CHECK, (check, seed, hasBug) -> {
             SimulationScenario scenario = SeedSuite.scenarioOf(check.runName(seed));
             if (hasBug) {
                 playedWithBug.add(scenario);
@@ -70,7 +70,8 @@ class KeptScenariosTest {
     void a_kept_scenario_that_fails_without_the_bug_finds_nothing(@TempDir Path folder) throws IOException {
         run(folder, true, FOURTH::equals);
 
-        BugTrial trial = new KeptScenarios(folder, false).run("example", CHECK, (check, seed, hasBug) -> "LogKept");
+        BugTrial trial = new KeptScenarios(folder.resolve("table"), false)
+                .run("example", CHECK, (check, seed, hasBug) -> "LogKept");
 
         assertThat(trial.isFound()).isFalse();
         assertThat(trial.details()).isEqualTo("kept scenario, run 1 fails without the bug: LogKept");

@@ -68,7 +68,8 @@ public final class MembershipRequests implements MembershipApi {
                 node.timers(),
                 WAITING_PROMOTION_COUNT_MAX,
                 callback -> callback.fail(RequestFailure.LEARNER_NOT_READY));
-        this.ownRemovals = new WaitingList<>(node.timers(), 1, removal -> removal.callback().fail(RequestFailure.TIMEOUT));
+        this.ownRemovals = new WaitingList<>(
+                node.timers(), 1, removal -> removal.callback().fail(RequestFailure.TIMEOUT));
         peers.serve(PROMOTE, this::promoteAsLeader);
         node.metrics()
                 .gauge(
@@ -121,7 +122,9 @@ public final class MembershipRequests implements MembershipApi {
             return;
         }
         consensus.replicateMembershipChange(
-                ConfigurationChange.Kind.REMOVE, targetId, new MemberCommand.RemoveMember(targetId),
+                ConfigurationChange.Kind.REMOVE,
+                targetId,
+                new MemberCommand.RemoveMember(targetId),
                 (remaining, failure) -> {
                     if (remaining != null && targetId == memberId) {
                         awaitConfirmation(new OwnRemoval(remaining, callback));

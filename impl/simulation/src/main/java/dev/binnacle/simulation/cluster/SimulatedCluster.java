@@ -448,7 +448,8 @@ public final class SimulatedCluster implements Majorities {
     private Supplier<Optional<List<Integer>>> listOfJoiner(int number) {
         List<Integer> listed = new ArrayList<>();
         return () -> {
-            List<Integer> numbers = members().keySet().stream().map(Machine::number).toList();
+            List<Integer> numbers =
+                    members().keySet().stream().map(Machine::number).toList();
             if (numbers.contains(number)) {
                 listed.clear();
                 listed.addAll(numbers);
