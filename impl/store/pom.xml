@@ -17,5 +17,9 @@
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-statemachine</artifactId>
     </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
   </dependencies>
 </project>

@@ -1,27 +1,23 @@
 package dev.binnacle.store.cluster;
 
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
 import dev.binnacle.statemachine.members.ClusterMember;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 
 /** Reads and writes a member as the JSON object in etcd's members table. Empty fields are omitted. */
 public final class MemberJson {
-    private final String text;
-    private int position;
+    private static final Set<String> FIELDS =
+            Set.of("id", "name", "peerURLs", "clientURLs", "isLearner", "generation", "isHealing");
 
-    private long id;
-    private String name = "";
-    private List<String> peerUrls = List.of();
-    private List<String> clientUrls = List.of();
-    private boolean isLearner;
-    private int generation;
-    private boolean isHealing;
+    private MemberJson() {}
 
-    private MemberJson(String text) {
-        this.text = text;
-    }
-
+    /** Not through Gson, because the bytes must be those of Go's encoder. */
     static String write(ClusterMember member) {
         StringBuilder out = new StringBuilder("{\"id\":").append(Long.toUnsignedString(member.memberId()));
         out.append(",\"peerURLs\":");
@@ -46,15 +42,40 @@ public final class MemberJson {
 
     /** @throws IllegalArgumentException if the text is not a valid member */
     public static ClusterMember read(String text) {
-        MemberJson json = new MemberJson(text);
-        json.readObject();
-        return new ClusterMember(
-                json.id,
-                json.name,
-                json.peerUrls,
-                json.clientUrls,
-                json.isLearner,
-                new ClusterMember.Healing(json.generation, json.isHealing));
+        try {
+            JsonObject json = JsonParser.parseString(text).getAsJsonObject();
+            for (String field : json.keySet()) {
+                if (!FIELDS.contains(field)) {
+                    throw new JsonParseException("unknown field " + field);
+                }
+            }
+            return new ClusterMember(
+                    field(json, "id")
+                            .map(id -> Long.parseUnsignedLong(id.getAsString()))
+                            .orElse(0L),
+                    field(json, "name").map(JsonElement::getAsString).orElse(""),
+                    urls(json, "peerURLs"),
+                    urls(json, "clientURLs"),
+                    field(json, "isLearner").map(JsonElement::getAsBoolean).orElse(false),
+                    new ClusterMember.Healing(
+                            field(json, "generation").map(JsonElement::getAsInt).orElse(0),
+                            field(json, "isHealing")
+                                    .map(JsonElement::getAsBoolean)
+                                    .orElse(false)));
+        } catch (JsonParseException | IllegalStateException | UnsupportedOperationException e) {
+            throw new IllegalArgumentException("invalid member record " + text + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static Optional<JsonElement> field(JsonObject json, String name) {
+        return Optional.ofNullable(json.get(name)).filter(value -> !value.isJsonNull());
+    }
+
+    private static List<String> urls(JsonObject json, String name) {
+        return field(json, name).stream()
+                .flatMap(urls -> urls.getAsJsonArray().asList().stream())
+                .map(JsonElement::getAsString)
+                .toList();
     }
 
     private static void strings(StringBuilder out, List<String> values) {
@@ -79,117 +100,5 @@ public final class MemberJson {
             }
         }
         out.append('"');
-    }
-
-    private void readObject() {
-        expect('{');
-        boolean hasMore = peek() != '}';
-        while (hasMore) {
-            String field = readString();
-            expect(':');
-            readField(field);
-            hasMore = peek() == ',';
-            if (hasMore) {
-                expect(',');
-            }
-        }
-        expect('}');
-    }
-
-    private void readField(String field) {
-        switch (field) {
-            case "id" -> id = Long.parseUnsignedLong(readWord());
-            case "name" -> name = readString();
-            case "peerURLs" -> peerUrls = readStrings();
-            case "clientURLs" -> clientUrls = readStrings();
-            case "isLearner" -> isLearner = Boolean.parseBoolean(readWord());
-            case "generation" -> generation = Integer.parseInt(readWord());
-            case "isHealing" -> isHealing = Boolean.parseBoolean(readWord());
-            default -> throw malformed("unknown field " + field);
-        }
-    }
-
-    private List<String> readStrings() {
-        if (peek() == 'n') {
-            readWord();
-            return List.of();
-        }
-        List<String> values = new ArrayList<>();
-        expect('[');
-        while (peek() != ']') {
-            if (!values.isEmpty()) {
-                expect(',');
-            }
-            values.add(readString());
-        }
-        expect(']');
-        return values;
-    }
-
-    /** A number or one of true, false, null. */
-    private String readWord() {
-        peek();
-        int start = position;
-        while (position < text.length() && Character.isLetterOrDigit(text.charAt(position))) {
-            position++;
-        }
-        return text.substring(start, position);
-    }
-
-    private String readString() {
-        expect('"');
-        StringBuilder value = new StringBuilder();
-        char letter = next();
-        while (letter != '"') {
-            value.append(letter == '\\' ? readEscape() : letter);
-            letter = next();
-        }
-        return value.toString();
-    }
-
-    private char readEscape() {
-        char letter = next();
-        return switch (letter) {
-            case '"', '\\', '/' -> letter;
-            case 'n' -> '\n';
-            case 't' -> '\t';
-            case 'r' -> '\r';
-            case 'b' -> '\b';
-            case 'f' -> '\f';
-            case 'u' -> {
-                String digits = "" + next() + next() + next() + next();
-                yield (char) Integer.parseInt(digits, 16);
-            }
-            default -> throw malformed("unknown escape " + letter);
-        };
-    }
-
-    private char peek() {
-        while (position < text.length() && Character.isWhitespace(text.charAt(position))) {
-            position++;
-        }
-        if (position == text.length()) {
-            throw malformed("unexpected end");
-        }
-        return text.charAt(position);
-    }
-
-    private char next() {
-        if (position == text.length()) {
-            throw malformed("unexpected end");
-        }
-        return text.charAt(position++);
-    }
-
-    private void expect(char letter) {
-        if (peek() != letter) {
-            throw malformed("expected " + letter);
-        }
-        position++;
-    }
-
-    private IllegalArgumentException malformed(String what) {
-        return new IllegalArgumentException(
-                "invalid member record: " + what + " at character " + position + " of " + text);
     }
 }

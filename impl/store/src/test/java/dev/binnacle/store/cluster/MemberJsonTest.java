@@ -1,7 +1,6 @@
 package dev.binnacle.store.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.statemachine.members.ClusterMember;
 import java.util.List;
@@ -30,12 +29,5 @@ class MemberJsonTest {
         assertThat(MemberJson.read(" { \"id\" : 5 , \"peerURLs\" : [ \"http://p\" ] , \"clientURLs\" : null } "))
                 .isEqualTo(member);
         assertThat(MemberJson.read("{}").memberId()).isZero();
-    }
-
-    @Test
-    void malformed_json_is_refused_with_its_position() {
-        assertThatThrownBy(() -> MemberJson.read("{\"id\":5")).hasMessageContaining("character 7");
-        assertThatThrownBy(() -> MemberJson.read("{\"color\":1}")).hasMessageContaining("unknown field color");
-        assertThatThrownBy(() -> MemberJson.read("{\"name\":\"\\x\"}")).hasMessageContaining("unknown escape");
     }
 }

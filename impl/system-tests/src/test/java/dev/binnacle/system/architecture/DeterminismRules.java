@@ -36,6 +36,9 @@ final class DeterminismRules {
     /** These classes of java.io only use memory. */
     private static final String MEMORY_STREAMS = "java\\.io\\.ByteArray(In|Out)putStream";
 
+    /** These turn a string into a tree. Only the key space has the library. */
+    private static final String JSON_TREES = "com\\.google\\.gson\\.Json(Parser|ParseException|Element|Object|Array)";
+
     private static final Set<String> SLEEP_METHODS = Set.of(
             "java.lang.Thread.sleep",
             "java.util.concurrent.TimeUnit.sleep",
@@ -55,6 +58,7 @@ final class DeterminismRules {
                 .or(resideInAPackage(core.packages()))
                 .or(resideInAnyPackage(PURE_PACKAGES))
                 .or(nameMatching(MEMORY_STREAMS).forSubtype())
+                .or(nameMatching(JSON_TREES).forSubtype())
                 .as("deterministic classes");
         return classes()
                 .that()
