@@ -136,8 +136,8 @@ abstract sealed class KeyHistory implements KeyTree.Counted {
 
     /**
      * The history after a compaction at {@code revision}: the newest change at or before {@code revision} and all later
-     * ones. A delete before {@code revision} is dropped. A delete at {@code revision} is kept, because a watch may
-     * start there.
+     * ones. A delete before {@code revision} is dropped. All changes at {@code revision} are kept, because a watch may
+     * start there. etcd keeps only the last of them.
      *
      * @return this if nothing is removed, null if nothing remains
      */
@@ -148,6 +148,9 @@ abstract sealed class KeyHistory implements KeyTree.Counted {
         }
         if (isDeleteAt(first) && mainOf(first) < revision) {
             first++;
+        }
+        while (first > 0 && mainOf(first - 1) == revision) {
+            first--;
         }
         if (first == 0) {
             return this;

@@ -82,7 +82,10 @@ final class RevisionCompaction {
             MvccKeyValue record = Objects.requireNonNull(state.backend.read(main, sub), "a visited record exists");
             hash.add(main, sub, record, history);
         }
-        KeyHistory kept = history == null ? null : trim(key, history);
+        // The hash needs the untrimmed history for the last change that the previous compaction has kept.
+        boolean precedesLastKept = main == compactRevision && history != null && history.contains(main, sub)
+                && history.subOf(history.indexAt(main)) != sub;
+        KeyHistory kept = history == null || precedesLastKept ? null : trim(key, history);
         if (kept == null || !kept.contains(main, sub)) {
             remove(main, sub);
         }

@@ -80,6 +80,38 @@ public final class StoredEvents {
         return changed.size() + recordCount - countBefore;
     }
 
+    /**
+     * @param revisionMin no event precedes it
+     * @param visitCount the keys and changes that the search has visited
+     */
+    public record FirstEvent(long revisionMin, int visitCount) {}
+
+    /**
+     * Looks for the first event in the index alone, and collects nothing. The result is exact unless that would take
+     * more visits, or the first revision is compacted. Without any event, it names the revision after the last one.
+     */
+    public FirstEvent findFirst(int visitCountMax) {
+        List<NextChange> changed = new ArrayList<>();
+        if (from < keys.compactRevision() || !findChangedKeys(changed, visitCountMax)) {
+            return new FirstEvent(from, changed.size());
+        }
+        long first = through + 1;
+        int visitCount = changed.size();
+        for (NextChange next : changed) {
+            KeyHistory history = next.history;
+            boolean hasOnlyPuts = history.version() >= history.size() - next.index;
+            int end = hasOnlyPuts && !filter.wantsPuts() ? next.index : history.size();
+            for (int index = next.index; index < end && history.mainOf(index) < first; index++) {
+                if (filter.wants(history.isDeleteAt(index))) {
+                    first = history.mainOf(index);
+                } else if (++visitCount > visitCountMax) {
+                    return new FirstEvent(from, visitCount);
+                }
+            }
+        }
+        return new FirstEvent(first, visitCount);
+    }
+
     private boolean findChangedKeys(List<NextChange> changed, int countMax) {
         keys.tree()
                 .visitChanged(
@@ -96,9 +128,7 @@ public final class StoredEvents {
         while (!queue.isEmpty() && tryInclude(queue.element().main(), recordsMax)) {
             NextChange next = queue.remove();
             KeyHistory.Change change = next.history.changeAt(next.index);
-            // Of two changes of a key in its own revision, a running compaction removes the first.
-            boolean isRemoved = main == keys.compactRevision() && keys.backend().read(main, change.sub()) == null;
-            if (filter.wants(change.isDelete()) && !isRemoved) {
+            if (filter.wants(change.isDelete())) {
                 if (!tryIncludeEvent()) {
                     return;
                 }

@@ -83,6 +83,7 @@ class KeyHistoryTest {
         for (long revision = 1; revision <= changes.get(changes.size() - 1).main() + 1; revision++) {
             int first = Math.max(0, indexAt(changes, revision));
             first += changes.get(first).isDelete() && changes.get(first).main() < revision ? 1 : 0;
+            first = Math.min(first, indexAt(changes, revision - 1) + 1);
             KeyHistory kept = history.compacted(revision);
             if (first == changes.size()) {
                 assertThat(kept).isNull();

@@ -257,12 +257,7 @@ class KeySpaceProperties {
                 }
             }
             assertThat(isComplete).isTrue();
-            // If a key was changed twice at the compacted revision, the first change may already be removed.
-            if (revision == view.compactRevision()) {
-                assertThat(seen).containsAll(expected);
-            } else {
-                assertThat(seen).isEqualTo(expected);
-            }
+            assertThat(seen).isEqualTo(expected);
         }
     }
 }

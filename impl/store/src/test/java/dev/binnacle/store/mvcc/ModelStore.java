@@ -365,11 +365,10 @@ public final class ModelStore {
     }
 
     /**
-     * Whether a record remains: all records above the compact revision, the last change of each key up to it, and of
-     * deletes only those at the compact revision.
+     * Whether a record remains: all records from the compact revision on, and the earlier puts that are visible there.
      */
     boolean isRetained(long main, int sub) {
-        if (main > compactRevision) {
+        if (main >= compactRevision) {
             return true;
         }
         Event event = events(main).get(sub);
@@ -380,7 +379,7 @@ public final class ModelStore {
                 }
             }
         }
-        return !event.isDelete() || main == compactRevision;
+        return !event.isDelete();
     }
 
     /** Revisions of the records that form the state at {@code revision}. */
