@@ -83,7 +83,9 @@ final class RevisionCompaction {
             hash.add(main, sub, record, history);
         }
         // The hash needs the untrimmed history for the last change that the previous compaction has kept.
-        boolean precedesLastKept = main == compactRevision && history != null && history.contains(main, sub)
+        boolean precedesLastKept = main == compactRevision
+                && history != null
+                && history.contains(main, sub)
                 && history.subOf(history.indexAt(main)) != sub;
         KeyHistory kept = history == null || precedesLastKept ? null : trim(key, history);
         if (kept == null || !kept.contains(main, sub)) {
