@@ -49,23 +49,9 @@ public record CheckOptions(
         return new CheckOptions(limitNs, frontierBytesMax, threads, reductions, progress, expectation);
     }
 
-    /** @deprecated use {@link #withTimeLimit} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public CheckOptions withTimeLimitNs(long limitNs) {
-        return withTimeLimit(Duration.ofNanos(limitNs));
-    }
-
     /** Limits the memory that the search takes in addition to the history. */
     public CheckOptions withMemoryLimitBytes(long bytes) {
         return new CheckOptions(timeLimitNs, bytes, threads, reductions, progress, expectation);
-    }
-
-    /** @deprecated use {@link #withMemoryLimitBytes} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public CheckOptions withFrontierBytesMax(long bytes) {
-        return withMemoryLimitBytes(bytes);
     }
 
     public CheckOptions withThreads(int count) {

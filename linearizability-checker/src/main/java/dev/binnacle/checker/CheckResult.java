@@ -7,30 +7,23 @@ import dev.binnacle.history.History;
 import java.util.List;
 import java.util.Optional;
 
-/** The result of {@link Checker#check}: the verdict, and what explains it. */
-@SuppressWarnings("deprecation") // the implementation has the earlier name of this interface
-public sealed interface CheckResult<S> permits Judgement {
-    History history();
-
-    Specification<S> specification();
-
-    /** The history, divided into parts that are checked one by one. */
-    SplitHistory<S> split();
-
-    /**
-     * The verdicts of the parts that were checked, at most one for each part. After a violation the other parts are
-     * skipped.
-     */
-    List<PartVerdict> parts();
-
-    /** The reason for an undecided result, if no part has one; otherwise empty. */
-    String cause();
-
-    /** The duration of the check, without the time to read the history. */
-    long checkNs();
-
+/**
+ * The result of {@link Checker#check}: the verdict, and what explains it.
+ *
+ * @param split the history, divided into parts that are checked one by one
+ * @param parts the verdicts of the parts that were checked; after a violation the other parts are skipped
+ * @param cause the reason for an undecided result, if no part has one; otherwise empty
+ * @param checkNs the duration of the check, without the time to read the history
+ */
+public record CheckResult<S>(
+        History history,
+        Specification<S> specification,
+        SplitHistory<S> split,
+        List<PartVerdict> parts,
+        String cause,
+        long checkNs) {
     /** The worst verdict of all parts. */
-    default Verdict verdict() {
+    public Verdict verdict() {
         Verdict worst = cause().isEmpty() ? Verdict.LINEARIZABLE : Verdict.UNDECIDED;
         for (PartVerdict part : parts()) {
             worst = worst.worse(verdictOf(part));
@@ -39,7 +32,7 @@ public sealed interface CheckResult<S> permits Judgement {
     }
 
     /** Whether the history is linearizable. An undecided result is not valid. */
-    default boolean isValid() {
+    public boolean isValid() {
         return verdict() == Verdict.LINEARIZABLE;
     }
 
@@ -51,12 +44,12 @@ public sealed interface CheckResult<S> permits Judgement {
     }
 
     /** The first part that is a violation. */
-    default Optional<PartVerdict.Violation> violation() {
+    public Optional<PartVerdict.Violation> violation() {
         return firstPart(PartVerdict.Violation.class);
     }
 
     /** The first part that is undecided. */
-    default Optional<PartVerdict.Undecided> undecided() {
+    public Optional<PartVerdict.Undecided> undecided() {
         return firstPart(PartVerdict.Undecided.class);
     }
 

@@ -22,13 +22,12 @@ public final class Checker {
 
     /**
      * Searches for an order of the operations that respects real time and that the specification allows. A lack of time
-     * or memory throws nothing; it ends in {@link Verdict#UNDECIDED}. Use the result as a {@link CheckResult}.
+     * or memory throws nothing; it ends in {@link Verdict#UNDECIDED}.
      *
      * @throws IllegalArgumentException if the options name another model, initial value or consistency model than the
      *     specification, or if it has no such operation; a violation that is found first is returned
      */
-    @SuppressWarnings("deprecation") // compiled programs need this result type
-    public static <S> Judgement<S> check(History history, Specification<S> specification, CheckOptions options) {
+    public static <S> CheckResult<S> check(History history, Specification<S> specification, CheckOptions options) {
         OptionRules.requireFit(specification, options.expectation());
         OptionRules.requireRealTime(history, "linearizability");
         History renamed = history.withRenamedFunctions(options.expectation().renamedFunctions());

@@ -3,8 +3,7 @@ package dev.binnacle.history;
 import dev.binnacle.history.input.EdnReader;
 import dev.binnacle.history.input.InputFiles;
 import dev.binnacle.history.input.JepsenFile;
-import dev.binnacle.history.input.UnquotedCells;
-import java.io.BufferedInputStream;
+import dev.binnacle.history.input.UnreadableTextException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +34,8 @@ public final class HistoryReader {
     public static History read(Path file) throws IOException, MalformedHistoryException {
         try (InputStream in = open(file)) {
             return read(file, in);
+        } catch (UnreadableTextException e) {
+            throw new MalformedHistoryException(file, e.line(), e);
         }
     }
 
@@ -126,7 +127,7 @@ public final class HistoryReader {
                 events.add(value, reader.line());
             }
         } catch (IOException e) {
-            throw new MalformedHistoryException(file, reader.line(), String.valueOf(e.getMessage()));
+            throw new MalformedHistoryException(file, reader.line(), e);
         }
         return events.build(file, "jepsen-edn");
     }
@@ -139,7 +140,7 @@ public final class HistoryReader {
                 events.add(event, 0);
             }
         } catch (IOException e) {
-            throw new MalformedHistoryException(file, 0, String.valueOf(e.getMessage()));
+            throw new MalformedHistoryException(file, 0, e);
         }
         return events.build(file, "jepsen-binary");
     }
@@ -189,10 +190,7 @@ public final class HistoryReader {
         return -1;
     }
 
-    /**
-     * Opens a file, decompresses it if it is compressed, converts its text to UTF-8, and removes the quoting of a
-     * spreadsheet.
-     */
+    /** Opens a file, decompresses it if it is compressed, and returns its text as UTF-8. */
     public static InputStream open(Path file) throws IOException {
         return open(file, InputFiles.openRaw(file));
     }
@@ -202,12 +200,30 @@ public final class HistoryReader {
         InputStream in = InputFiles.decode(file, content);
         try {
             String head = head(in);
-            return !JepsenFile.fits(head) && UnquotedCells.fits(head)
-                    ? new BufferedInputStream(new UnquotedCells(in))
-                    : in;
+            if (!JepsenFile.fits(head)) {
+                requirePlainText(head);
+            }
+            return in;
         } catch (IOException e) {
             in.close();
             throw e;
+        }
+    }
+
+    /** Names the cause for files that would otherwise end in a puzzling error. */
+    private static void requirePlainText(String head) throws UnreadableTextException {
+        int zero = head.indexOf(0);
+        if (zero == 0 || zero == 1) {
+            throw new UnreadableTextException(
+                    1,
+                    "line 1 has zero bytes, like UTF-32, or UTF-16 without a byte order mark; save the file as UTF-8");
+        }
+        int start = indexOfText(head, 0);
+        if (start >= 0 && head.startsWith("```", start)) {
+            throw new UnreadableTextException(1, UnreadableTextException.FENCE);
+        }
+        if (start >= 0 && (head.startsWith("\"{", start) || head.startsWith("\"[{", start))) {
+            throw new UnreadableTextException(1, UnreadableTextException.QUOTED_CELLS);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.binnacle.history;
 import dev.binnacle.history.input.ByteLineReader;
 import dev.binnacle.history.input.EdnReader;
 import dev.binnacle.history.input.SmallMap;
+import dev.binnacle.history.input.UnreadableTextException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -141,8 +142,10 @@ final class JepsenTextFormat {
             return null; // text with brackets or quotes
         }
         String plain = type.toString().strip().toLowerCase(Locale.ROOT);
-        boolean isQuoted = plain.startsWith(":"); // a keyword in quotes: a program has quoted all columns
-        if (!TYPES.contains(isQuoted ? plain.substring(1) : plain)) {
+        if (plain.startsWith(":") && TYPES.contains(plain.substring(1))) { // a keyword in quotes
+            throw new IOException(UnreadableTextException.QUOTED_CELLS);
+        }
+        if (!TYPES.contains(plain)) {
             boolean isMisspelt = process instanceof Long
                     && function instanceof String name
                     && (hasKeywords(entry) || JepsenEvents.FUNCTIONS.contains(name));
@@ -157,13 +160,8 @@ final class JepsenTextFormat {
         event.add("process", process);
         event.add("type", type);
         event.add("f", function);
-        event.add("value", isQuoted && value instanceof String text ? unquoted(text) : value);
+        event.add("value", value);
         return event;
-    }
-
-    private Object unquoted(String text) throws IOException {
-        reader.reset((text + "\n").getBytes(StandardCharsets.UTF_8));
-        return next();
     }
 
     private static boolean hasKeywords(byte[] entry) {

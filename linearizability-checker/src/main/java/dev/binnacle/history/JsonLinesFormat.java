@@ -63,7 +63,7 @@ final class JsonLinesFormat {
             }
             return events.build(file, "jepsen-json");
         } catch (IOException e) {
-            throw new MalformedHistoryException(file, reader.line(), String.valueOf(e.getMessage()));
+            throw new MalformedHistoryException(file, reader.line(), e);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.binnacle.history.input.LineLimit;
 import dev.binnacle.history.input.Numbers;
 import dev.binnacle.history.input.SmallMap;
 import dev.binnacle.history.input.TextCache;
+import dev.binnacle.history.input.UnreadableTextException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,7 +52,7 @@ public final class JsonReader {
         advance();
     }
 
-    /** Enters an array that contains all values. Its end then counts as the end of the input. */
+    /** Enters an array at the start, so that its values are read one by one. Others may follow it. */
     public void enterArray() throws IOException {
         skipWhitespace();
         if (current == '[') {
@@ -70,14 +71,13 @@ public final class JsonReader {
         skipBetweenValues();
         valueLine = line;
         lineLimit.startOperation();
-        boolean isAtEnd = current == END || (isInArray && current == ']');
-        return isAtEnd ? Optional.empty() : Optional.of(value());
+        return current == END ? Optional.empty() : Optional.of(value());
     }
 
-    /** Commas separate the values of the entered array, and a backquote is part of a Markdown fence. */
     private void skipBetweenValues() throws IOException {
         skipWhitespace();
-        while ((isInArray && current == ',') || current == '`') {
+        while (isInArray && (current == ',' || current == ']')) {
+            isInArray = current == ',';
             advance();
             skipWhitespace();
         }
@@ -219,22 +219,22 @@ public final class JsonReader {
     }
 
     private String escapedString(int length) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        bytes.write(text, 0, length);
+        EscapedText escaped = new EscapedText();
+        escaped.plain().write(text, 0, length);
         while (current != '"') {
             if (current == END) {
                 throw new IOException("the input ends in a string");
             }
             if (current == '\\') {
                 advance();
-                bytes.writeBytes(EscapedText.unescape(current, this::nextByte));
+                escaped.unescape(current, this::nextByte);
             } else {
-                copyRun(bytes);
+                copyRun(escaped.plain());
             }
             advance();
         }
         advance();
-        return TextCache.decode(bytes.toByteArray(), 0, bytes.size());
+        return escaped.text();
     }
 
     /** Copies the current byte of a string and the ordinary ones after it in the buffer. */
@@ -340,6 +340,12 @@ public final class JsonReader {
     }
 
     private IOException unexpected(String wanted) {
+        if (current == '"' && position > 1 && buffer[position - 2] == '"') {
+            return new UnreadableTextException(line, UnreadableTextException.QUOTED_CELLS);
+        }
+        if (current == '`') {
+            return new UnreadableTextException(line, UnreadableTextException.FENCE);
+        }
         String found = current == END ? "the end of the input" : "'" + (char) current + "'";
         return new IOException("expected " + wanted + " but found " + found);
     }

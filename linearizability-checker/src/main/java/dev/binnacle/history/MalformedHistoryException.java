@@ -1,5 +1,6 @@
 package dev.binnacle.history;
 
+import dev.binnacle.history.input.UnreadableTextException;
 import java.nio.file.Path;
 
 /**
@@ -11,5 +12,13 @@ public final class MalformedHistoryException extends Exception {
 
     public MalformedHistoryException(Path file, long line, String reason) {
         super(file + (line > 0 ? ":" + line : "") + ": " + reason);
+    }
+
+    /** @param line where the reader was; a cause that knows its own line overrides it */
+    public MalformedHistoryException(Path file, long line, Exception cause) {
+        this(
+                file,
+                cause instanceof UnreadableTextException text ? text.line() : line,
+                String.valueOf(cause.getMessage()));
     }
 }

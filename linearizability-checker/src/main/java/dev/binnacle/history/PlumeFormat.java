@@ -53,7 +53,7 @@ final class PlumeFormat {
 
     private PlumeFormat() {}
 
-    /** Titles above the first step, empty lines, comments and the fences of Markdown are skipped. */
+    /** Titles above the first step, empty lines and comments are skipped. */
     static History read(Path file, InputStream in) throws IOException, MalformedHistoryException {
         PlumeFormat format = new PlumeFormat();
         ByteLineReader lines = new ByteLineReader(in);
@@ -61,7 +61,7 @@ final class PlumeFormat {
         for (long line = 1; lines.next(); line++) {
             String text = new String(lines.text(), StandardCharsets.UTF_8).strip();
             hasBegun |= HistoryReader.startsWithStep(text, 0);
-            if (hasBegun && !text.isEmpty() && !text.startsWith("#") && !text.startsWith("```")) {
+            if (hasBegun && !text.isEmpty() && !text.startsWith("#")) {
                 format.addStep(file, line, text);
             }
         }

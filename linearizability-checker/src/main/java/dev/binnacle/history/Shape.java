@@ -104,12 +104,12 @@ public record Shape(String function, Object key, Object argument, Object result,
 
     private static String quoted(String word) {
         StringBuilder text = new StringBuilder("\"");
-        for (int index = 0; index < word.length(); index++) {
-            char character = word.charAt(index);
-            if (Character.isISOControl(character)) {
+        for (int index = 0; index < word.length(); index = word.offsetByCodePoints(index, 1)) {
+            int character = word.codePointAt(index);
+            if (Character.isISOControl(character) || Character.getType(character) == Character.SURROGATE) {
                 text.append("\\u").append(Integer.toHexString(0x10000 | character), 1, 5);
             } else {
-                text.append(character == '"' || character == '\\' ? "\\" : "").append(character);
+                text.append(character == '"' || character == '\\' ? "\\" : "").appendCodePoint(character);
             }
         }
         return text.append('"').toString();

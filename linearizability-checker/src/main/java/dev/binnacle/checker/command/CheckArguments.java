@@ -42,6 +42,7 @@ final class CheckArguments {
                                    files (default: only unless linearizable, in the temporary folder)
               --json FILE          write all verdicts as JSON
               --junit FILE         write all verdicts as JUnit XML
+              --summary FILE       append a short summary in Markdown, such as to "$GITHUB_STEP_SUMMARY"
               --github             print annotations for GitHub Actions
               --quiet              print only the verdicts, and write no report by default
               --models             list the models with their calls and results, and the consistency models, and exit
@@ -72,6 +73,7 @@ final class CheckArguments {
     private Optional<Path> report = Optional.empty();
     private Optional<Path> json = Optional.empty();
     private Optional<Path> junit = Optional.empty();
+    private Optional<Path> summary = Optional.empty();
     private boolean isGithub;
     private boolean isQuiet;
     private boolean countsReadsOfNil;
@@ -139,6 +141,7 @@ final class CheckArguments {
             case "--threads" -> threads = count(value);
             case "--report" -> report = Optional.of(Path.of(value));
             case "--json" -> json = Optional.of(Path.of(value));
+            case "--summary" -> summary = Optional.of(Path.of(value));
             case "--junit" -> junit = Optional.of(Path.of(value));
             default -> throw new IllegalArgumentException("unknown option " + name + "; see --help");
         }
@@ -249,6 +252,10 @@ final class CheckArguments {
 
     Optional<Path> junit() {
         return junit;
+    }
+
+    Optional<Path> summary() {
+        return summary;
     }
 
     boolean isGithub() {

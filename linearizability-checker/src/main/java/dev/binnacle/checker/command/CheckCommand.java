@@ -8,10 +8,11 @@ import dev.binnacle.checker.etcd.HistoryFiles;
 import dev.binnacle.checker.model.Specifications;
 import dev.binnacle.checker.report.GithubAnnotations;
 import dev.binnacle.checker.report.HistoryTimeline;
-import dev.binnacle.checker.report.HtmlReport;
 import dev.binnacle.checker.report.JUnitReport;
 import dev.binnacle.checker.report.JsonReport;
+import dev.binnacle.checker.report.MarkdownSummary;
 import dev.binnacle.checker.report.Report;
+import dev.binnacle.checker.report.ReportFiles;
 import dev.binnacle.checker.report.UnreadableFile;
 import dev.binnacle.checker.search.Progress;
 import dev.binnacle.checker.signature.Signatures;
@@ -25,7 +26,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -146,7 +146,8 @@ final class CheckCommand {
         Path page =
                 defaultReportFolder.resolve(file.toAbsolutePath().normalize().getFileName() + "-" + stamp + ".html");
         try {
-            HtmlReport.write(page, report, StandardOpenOption.CREATE_NEW);
+            ReportFiles.createPrivate(page);
+            report.writePage(page);
             err.println("    As a page: " + page); // on err, as the name differs in every run
         } catch (IOException e) {
             err.println("the page cannot be written: " + e + "; name a file for it with --report");
@@ -207,6 +208,9 @@ final class CheckCommand {
             }
             if (arguments.junit().isPresent()) {
                 JUnitReport.write(arguments.junit().get(), reports, unreadable);
+            }
+            if (arguments.summary().isPresent()) {
+                MarkdownSummary.append(arguments.summary().get(), reports, unreadable);
             }
             return true;
         } catch (IOException e) {

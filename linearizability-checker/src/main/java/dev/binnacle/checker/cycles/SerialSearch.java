@@ -70,8 +70,8 @@ final class SerialSearch {
                 tried = place(next, false) || leaveOut(next) ? NONE : next;
             } else {
                 Placed last = undo();
-                // A transaction that changes nothing can only help the others, so no other one need be tried in its
-                // place.
+                // A transaction that changes nothing can only help the others, so no
+                // other one need be tried in its place.
                 tried = last.isLeftOut
                         ? last.transaction
                         : leaveOut(last.transaction)

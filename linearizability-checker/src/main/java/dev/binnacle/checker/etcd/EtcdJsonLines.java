@@ -16,6 +16,7 @@ import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import dev.binnacle.history.SkippedInput;
+import dev.binnacle.history.input.UnreadableTextException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -69,6 +70,8 @@ public final class EtcdJsonLines {
     public static History read(Path file) throws IOException, MalformedHistoryException {
         try (InputStream in = HistoryReader.open(file)) {
             return read(file, in);
+        } catch (UnreadableTextException e) {
+            throw new MalformedHistoryException(file, e.line(), e);
         }
     }
 
@@ -100,7 +103,7 @@ public final class EtcdJsonLines {
                 }
             }
         } catch (IOException | IllegalArgumentException | ArithmeticException e) {
-            throw new MalformedHistoryException(file, firstLine + reader.line() - 1, String.valueOf(e.getMessage()));
+            throw new MalformedHistoryException(file, firstLine + reader.line() - 1, e);
         }
         if (builder.size() == 0) {
             throw new MalformedHistoryException(file, 0, "the file has a header, but no request");

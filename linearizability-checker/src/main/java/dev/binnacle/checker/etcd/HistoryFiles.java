@@ -5,6 +5,7 @@ import dev.binnacle.history.HistoryReader;
 import dev.binnacle.history.JepsenStore;
 import dev.binnacle.history.MalformedHistoryException;
 import dev.binnacle.history.input.InputFiles;
+import dev.binnacle.history.input.UnreadableTextException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -55,6 +56,8 @@ public final class HistoryFiles {
             return RobustnessDirectory.fits(head)
                     ? RobustnessDirectory.readFile(file, in).withRenamedFunctions(newNames)
                     : HistoryReader.read(file, in, newNames);
+        } catch (UnreadableTextException e) {
+            throw new MalformedHistoryException(file, e.line(), e);
         }
     }
 

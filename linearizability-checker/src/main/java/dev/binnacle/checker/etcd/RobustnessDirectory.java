@@ -18,6 +18,7 @@ import dev.binnacle.history.Operation;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import dev.binnacle.history.SkippedInput;
+import dev.binnacle.history.input.UnreadableTextException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -103,6 +104,8 @@ public final class RobustnessDirectory {
         boolean isWatch = String.valueOf(file.getFileName()).startsWith("watch");
         try (InputStream in = HistoryReader.open(file)) {
             read(file, in, isWatch);
+        } catch (UnreadableTextException e) {
+            throw new MalformedHistoryException(file, e.line(), e);
         }
     }
 
@@ -117,7 +120,7 @@ public final class RobustnessDirectory {
                 }
             }
         } catch (IOException | IllegalArgumentException e) {
-            throw new MalformedHistoryException(file, reader.line(), String.valueOf(e.getMessage()));
+            throw new MalformedHistoryException(file, reader.line(), e);
         }
     }
 

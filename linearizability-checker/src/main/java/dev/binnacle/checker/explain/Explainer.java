@@ -1,7 +1,6 @@
 package dev.binnacle.checker.explain;
 
 import dev.binnacle.checker.CheckResult;
-import dev.binnacle.checker.Judgement;
 import dev.binnacle.checker.model.DrainedQueue;
 import dev.binnacle.checker.model.FencedLock;
 import dev.binnacle.checker.model.UnorderedQueue;
@@ -66,13 +65,6 @@ public final class Explainer<S> {
         } catch (Budget.ExhaustedException e) {
             return Optional.empty();
         }
-    }
-
-    /** @deprecated pass the result as a {@link CheckResult} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static <S> Explanation explain(Judgement<S> judgement, PartVerdict.Violation violation) {
-        return explain((CheckResult<S>) judgement, violation);
     }
 
     private Explanation explain() {

@@ -267,8 +267,8 @@ public final class ZoneChecker {
         if (low == 0) {
             return late;
         }
-        // The instant just before the earliest return lies within the zone, but a forward zone may have started in the
-        // meantime.
+        // The instant just before the earliest return lies within the zone, but a
+        // forward zone may have started in the meantime.
         int around = forwardZones[low - 1];
         return earliestReturn[block] <= latestCall[around] && latestCall[block] < earliestReturn[around]
                 ? 2 * (earliestReturn[around] + 1) - 1

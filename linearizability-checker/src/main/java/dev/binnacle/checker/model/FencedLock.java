@@ -66,8 +66,8 @@ public record FencedLock() implements Specification<FencedLock.State> {
     public Optional<Action<State>> action(Shape shape) {
         boolean isOk = shape.outcome() == Outcome.OK;
         return switch (shape.function()) {
-            // Without a response the client does not know its token and cannot use it, so the call has no visible
-            // effect.
+            // Without a response the client does not know its token and cannot use
+            // it, so the call has no visible effect.
             case "acquire" -> isOk ? Optional.of(new Acquire(token(shape.result()))) : Optional.empty();
             case "release", "expire" ->
                 shape.outcome() == Outcome.REFUSED

@@ -1,7 +1,7 @@
 package dev.binnacle.checker.parallel;
 
 import dev.binnacle.checker.CheckOptions;
-import dev.binnacle.checker.Judgement;
+import dev.binnacle.checker.CheckResult;
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.WitnessVerifier;
 import dev.binnacle.checker.fastpath.Prechecks;
@@ -44,8 +44,7 @@ public final class ParallelCheck<S> {
     }
 
     /** Searches within the limits of the options. Their expectation is not used. */
-    @SuppressWarnings("deprecation") // the only implementation of CheckResult
-    public static <S> Judgement<S> check(History history, Specification<S> specification, CheckOptions options) {
+    public static <S> CheckResult<S> check(History history, Specification<S> specification, CheckOptions options) {
         Budget budget = Budget.of(options.timeLimitNs(), options.frontierBytesMax());
         return new ParallelCheck<>(history, specification, options, budget).run();
     }
@@ -69,8 +68,7 @@ public final class ParallelCheck<S> {
                 .verdict();
     }
 
-    @SuppressWarnings("deprecation") // the only implementation of CheckResult
-    private Judgement<S> run() {
+    private CheckResult<S> run() {
         Specification<S> tailored = specification.tailoredTo(history);
         SplitHistory<S> split = SplitHistory.of(tailored.distinguish(history), tailored);
         try {
@@ -83,7 +81,7 @@ public final class ParallelCheck<S> {
             undecidedCause = "the checker failed: " + e;
         }
         // A part has no verdict if it was skipped after a violation, or for the undecided cause.
-        return new Judgement<>(
+        return new CheckResult<>(
                 history, specification, split, List.copyOf(verdicts), undecidedCause, System.nanoTime() - startNs);
     }
 

@@ -23,13 +23,6 @@ public final class GithubAnnotations {
         return "::error file=" + property(file) + "::" + data(reason);
     }
 
-    /** @deprecated pass a {@link Report} instead */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static Optional<String> of(Story story) {
-        return of(story.toReport());
-    }
-
     private static String data(String text) {
         return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
     }

@@ -1,13 +1,11 @@
 package dev.binnacle.checker.report;
 
 import dev.binnacle.checker.explain.Attempt;
-import java.io.BufferedWriter;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -32,20 +30,13 @@ public final class HtmlReport {
         int columns = template.indexOf(COLUMNS_PLACEHOLDER);
         LaneAssignment lanes = LaneAssignment.of(report.timeline());
         Report.Witness witness = report.witness().get();
-        try (Writer out = new BufferedWriter(Files.newBufferedWriter(file, options), 1 << 16)) {
+        try (Writer out = ReportFiles.open(file, List.of(report), List.of(), options)) {
             out.write(template, 0, meta);
             writeMeta(out, report, lanes, witness.states());
             out.write(template, meta + META_PLACEHOLDER.length(), columns - meta - META_PLACEHOLDER.length());
             writeColumns(out, report.timeline(), lanes, witness.positions());
             out.write(template.substring(columns + COLUMNS_PLACEHOLDER.length()));
         }
-    }
-
-    /** @deprecated pass a {@link Report} instead */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static void write(Path file, Story story, OpenOption... options) throws IOException {
-        write(file, story.toReport(), options);
     }
 
     private static String template() throws IOException {

@@ -2,11 +2,14 @@ package dev.binnacle.checker.report;
 
 import dev.binnacle.checker.Verdict;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import javax.xml.stream.XMLOutputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamWriter;
 
 /**
  * Writes all verdicts of a run as JUnit XML, with one test case for each file: a violation is a failure, an undecided
@@ -23,71 +26,67 @@ public final class JUnitReport {
     /** Writes the file with the verdicts and the files without one, which are errors. */
     public static void write(Path file, Collection<Report> reports, Collection<UnreadableFile> unreadable)
             throws IOException {
-        StringBuilder cases = new StringBuilder();
-        int failures = 0;
-        int errors = unreadable.size();
-        for (Report report : reports) {
-            Report.ReportHeader header = report.header();
-            String time = String.format(Locale.ROOT, "%.6f", header.checkNs() / 1e9);
-            cases.append("  <testcase classname=\"")
-                    .append(escape(header.model()))
-                    .append("\" name=\"")
-                    .append(escape(header.title()))
-                    .append("\" time=\"")
-                    .append(time)
-                    .append("\">\n");
-            if (header.verdict() != Verdict.LINEARIZABLE) {
-                boolean isViolation = header.verdict() == Verdict.VIOLATION;
-                failures += isViolation ? 1 : 0;
-                errors += isViolation ? 0 : 1;
-                String element = isViolation ? "failure" : "error";
-                String text = String.join("\n", report.details());
-                cases.append("    <" + element + " message=\"" + header.verdict() + "\">")
-                        .append(escape(text))
-                        .append("</" + element + ">\n");
-            } else if (!report.details().isEmpty()) {
-                cases.append("    <system-out>")
-                        .append(escape(String.join("\n", report.details())))
-                        .append("</system-out>\n");
+        try (Writer out = ReportFiles.open(file, reports, unreadable)) {
+            XMLStreamWriter xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(out);
+            xml.writeStartDocument("UTF-8", "1.0");
+            xml.writeCharacters("\n");
+            xml.writeStartElement("testsuite");
+            xml.writeAttribute("name", "binnacle check");
+            xml.writeAttribute("tests", String.valueOf(reports.size() + unreadable.size()));
+            xml.writeAttribute("failures", String.valueOf(count(reports, Verdict.VIOLATION)));
+            xml.writeAttribute("errors", String.valueOf(count(reports, Verdict.UNDECIDED) + unreadable.size()));
+            for (Report report : reports) {
+                writeCase(xml, report);
             }
-            cases.append("  </testcase>\n");
+            for (UnreadableFile each : unreadable) {
+                startCase(xml, "check", each.title());
+                endCase(xml, "error", UnreadableFile.WORD, each.reason());
+            }
+            xml.writeCharacters("\n");
+            xml.writeEndDocument();
+            xml.close();
+            out.write('\n');
+        } catch (XMLStreamException e) {
+            throw new IOException(e);
         }
-        for (UnreadableFile each : unreadable) {
-            cases.append("  <testcase classname=\"check\" name=\"")
-                    .append(escape(each.title()))
-                    .append("\">\n    <error message=\"" + UnreadableFile.WORD + "\">")
-                    .append(escape(each.reason()))
-                    .append("</error>\n  </testcase>\n");
-        }
-        Files.writeString(
-                file,
-                "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuite name=\"binnacle check\" tests=\""
-                        + (reports.size() + unreadable.size()) + "\" failures=\"" + failures + "\" errors=\"" + errors
-                        + "\">\n" + cases
-                        + "</testsuite>\n");
     }
 
-    /** @deprecated pass {@link Report}s instead */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static void write(Path file, List<Story> stories) throws IOException {
-        write(file, Story.toReports(stories));
+    private static long count(Collection<Report> reports, Verdict verdict) {
+        return reports.stream().filter(report -> report.verdict() == verdict).count();
     }
 
-    /** Escapes text and attributes. Characters that XML does not allow become question marks. */
-    static String escape(String text) {
-        StringBuilder escaped = new StringBuilder();
-        for (int index = 0; index < text.length(); index++) {
-            char character = text.charAt(index);
-            switch (character) {
-                case '&' -> escaped.append("&amp;");
-                case '<' -> escaped.append("&lt;");
-                case '>' -> escaped.append("&gt;");
-                case '"' -> escaped.append("&quot;");
-                case '\n', '\t' -> escaped.append(character);
-                default -> escaped.append(character < ' ' || character >= 0xFFFE ? '?' : character);
-            }
+    private static void writeCase(XMLStreamWriter xml, Report report) throws XMLStreamException {
+        Report.ReportHeader header = report.header();
+        startCase(xml, header.model(), header.title());
+        xml.writeAttribute("time", String.format(Locale.ROOT, "%.6f", header.checkNs() / 1e9));
+        String element = switch (header.verdict()) {
+            case LINEARIZABLE -> "system-out";
+            case UNDECIDED -> "error";
+            case VIOLATION -> "failure";
+        };
+        endCase(xml, element, report.isValid() ? "" : header.word(), String.join("\n", report.details()));
+    }
+
+    private static void startCase(XMLStreamWriter xml, String className, String name) throws XMLStreamException {
+        xml.writeCharacters("\n  ");
+        xml.writeStartElement("testcase");
+        xml.writeAttribute("classname", allowed(className));
+        xml.writeAttribute("name", allowed(name));
+    }
+
+    private static void endCase(XMLStreamWriter xml, String element, String message, String text)
+            throws XMLStreamException {
+        xml.writeStartElement(element);
+        if (!message.isEmpty()) {
+            xml.writeAttribute("message", message);
         }
-        return escaped.toString();
+        xml.writeCharacters(allowed(text));
+        xml.writeEndElement();
+        xml.writeEndElement();
+    }
+
+    /** The writer would pass on the characters that XML cannot express. */
+    private static String allowed(String text) {
+        return text.replaceAll("[^\\t\\n\\x20-\\x{D7FF}\\x{E000}-\\x{FFFD}\\x{10000}-\\x{10FFFF}]", "?");
     }
 }

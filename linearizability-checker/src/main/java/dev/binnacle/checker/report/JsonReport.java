@@ -1,7 +1,7 @@
 package dev.binnacle.checker.report;
 
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.Writer;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -59,13 +59,8 @@ public final class JsonReport {
                     .append('}');
             comma = ",";
         }
-        Files.writeString(file, json.append("\n]}\n"));
-    }
-
-    /** @deprecated pass {@link Report}s instead */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public static void write(Path file, List<Story> stories) throws IOException {
-        write(file, Story.toReports(stories));
+        try (Writer out = ReportFiles.open(file, reports, unreadable)) {
+            out.append(json).append("\n]}\n");
+        }
     }
 }

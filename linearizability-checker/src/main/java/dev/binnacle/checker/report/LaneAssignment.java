@@ -73,8 +73,8 @@ final class LaneAssignment {
                 names.add("lane " + names.size());
             }
             lanes[operation] = free.remove();
-            // An operation that never returns occupies its lane only at its call; the page draws it up to the next
-            // operation.
+            // An operation that never returns occupies its lane only at its call; the
+            // page draws it up to the next operation.
             long until = timeline.returnNs(operation) == Long.MAX_VALUE ? call : timeline.returnNs(operation);
             busy.add(new BusyLane(until, lanes[operation]));
         }

@@ -6,7 +6,6 @@ import dev.binnacle.history.SkippedInput;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -175,7 +174,7 @@ public record Report(
 
     /** Writes the verdict with its explanation as JSON. */
     public void writeJson(Path file) throws IOException {
-        JsonReport.write(file, (Collection<Report>) List.of(this));
+        JsonReport.write(file, List.of(this));
     }
 
     /**

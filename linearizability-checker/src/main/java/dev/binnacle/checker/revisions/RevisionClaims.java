@@ -175,8 +175,8 @@ final class RevisionClaims {
             writer[slot(revision)] = operation;
             recordCall(revision, operation);
         } else if (kind == OperationKind.READ || kind == OperationKind.NO_OP_WRITE || kind == OperationKind.REVOKE) {
-            // A revocation created this revision or, without keys, read it. In both cases the next revision was not
-            // complete at its call.
+            // A revocation created this revision or, without keys, read it. In both cases
+            // the next revision was not complete at its call.
             recordCall(revision + 1, operation);
         }
         return Optional.empty();

@@ -240,8 +240,8 @@ final class Expander {
 
     private int step(int state, int action) {
         int next = specification.step(state, action);
-        // Liveness up to this return, not after it: the returning operation may be the last one that requires the
-        // state.
+        // Liveness up to this return, not after it: the returning operation may
+        // be the last one that requires the state.
         return next != CompiledSpecification.ILLEGAL && liveness.isDead(next, position.position() - 1)
                 ? CompiledSpecification.UNOBSERVED
                 : next;

@@ -33,8 +33,8 @@ public final class Portfolio {
         DepthFirstSearch depthFirst = context.reductions().depthFirst ? new DepthFirstSearch(context) : null;
         FrontierSearch frontierSearch = null;
         SearchResult undecided = null; // the frontier search's result if it could not decide
-        // Depth-first search needs one step per event in the best case and a few in most others, so it starts with that
-        // many.
+        // Depth-first search needs one step per event in the best case and a few in
+        // most others, so it starts with that many.
         int steps = Math.max(STEPS_MIN, FIRST_STEPS_PER_EVENT * context.part().events().length);
         while (!context.budget().isExhausted()) {
             if (depthFirst != null) {

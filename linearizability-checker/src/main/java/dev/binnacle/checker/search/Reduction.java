@@ -50,17 +50,5 @@ public enum Reduction {
     /** Depth-first search runs alternately with frontier search. */
     DEPTH_FIRST,
     /** Frontier search first keeps only the most promising configurations and returns for the others if those fail. */
-    BEAM;
-
-    /** The former name of {@link #UNSOURCED_READS}. */
-    @Deprecated
-    public static final Reduction SOURCELESS_OBSERVATIONS = UNSOURCED_READS;
-
-    /** The former name of {@link #GREEDY_PASS}. */
-    @Deprecated
-    public static final Reduction STRAIGHT_PASS = GREEDY_PASS;
-
-    /** The former name of {@link #RANDOMIZED_BACKTRACKING}. */
-    @Deprecated
-    public static final Reduction STROLL = RANDOMIZED_BACKTRACKING;
+    BEAM
 }

@@ -23,8 +23,8 @@ public final class EdnReader {
     private static final int BUFFER_BYTES = 1 << 13;
     private static final int LONG_DIGITS_MAX = 18; // any number of so many digits fits in a long
     private static final InputStream EMPTY_STREAM = InputStream.nullInputStream();
-    private static final boolean[] IS_WHITESPACE = setOf(" \n\t\r,\f\013`"); // a backquote is part of a Markdown fence
-    private static final boolean[] ENDS_TOKEN = setOf(" \n\t\r,\f\013`{}[]()\";");
+    private static final boolean[] IS_WHITESPACE = setOf(" \n\t\r,\f\013");
+    private static final boolean[] ENDS_TOKEN = setOf(" \n\t\r,\f\013{}[]()\";");
 
     private static boolean[] setOf(String characters) {
         boolean[] set = new boolean[256];
@@ -46,6 +46,7 @@ public final class EdnReader {
     private long line = 1;
     private long valueLine = 1;
     private int depth;
+    private boolean isInList; // the list that was entered
 
     /** @param firstLine the number of the first line of the stream */
     public EdnReader(InputStream in, Object nil, long firstLine) throws IOException {
@@ -80,20 +81,26 @@ public final class EdnReader {
         return valueLine;
     }
 
-    /** Enters a vector or list that contains all values. Its end then counts as the end of the input. */
+    /** Enters a vector or list at the start, so that its values are read one by one. Others may follow it. */
     public void enterList() throws IOException {
         skipWhitespace();
         if (current == '[' || current == '(') {
+            isInList = true;
             advance();
         }
     }
 
-    /** Returns the next value, or {@code null} at the end of the input or of the entered list. */
+    /** Returns the next value, or {@code null} at the end of the input. */
     public @Nullable Object next() throws IOException {
         skipWhitespace();
+        if (isInList && (current == ']' || current == ')')) {
+            isInList = false;
+            advance();
+            skipWhitespace();
+        }
         valueLine = line;
         lineLimit.startOperation();
-        return current == END || current == ']' || current == ')' ? null : value();
+        return current == END ? null : value();
     }
 
     private Object value() throws IOException {
@@ -102,7 +109,7 @@ public final class EdnReader {
             case '{' -> map();
             case '[' -> list(']');
             case '(' -> list(')');
-            case '"' -> string();
+            case '"' -> requireUndoubled(string());
             case '#' -> dispatch();
             case '\\' -> character();
             case ':' -> keyword();
@@ -268,6 +275,14 @@ public final class EdnReader {
         advance();
     }
 
+    /** A spreadsheet doubles the quotation marks in a cell, which would make several strings of one. */
+    private String requireUndoubled(String text) throws IOException {
+        if (current == '"') {
+            throw new IOException(UnreadableTextException.QUOTED_CELLS);
+        }
+        return text;
+    }
+
     private String string() throws IOException {
         int end = position;
         while (end < limit && buffer[end] != '"' && buffer[end] != '\\' && buffer[end] != '\n') {
@@ -284,20 +299,20 @@ public final class EdnReader {
 
     /** Reads a string that has escapes or that is not completely in the buffer. */
     private String stringSlowPath() throws IOException {
-        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        EscapedText text = new EscapedText();
         for (advance(); current != '"'; advance()) {
             if (current == END) {
                 throw new IOException("the input ends in a string");
             }
             if (current == '\\') {
                 advance();
-                text.writeBytes(EscapedText.unescape(current, this::nextDigit));
+                text.unescape(current, this::nextDigit);
             } else {
-                copyRun(text);
+                copyRun(text.plain());
             }
         }
         advance();
-        return TextCache.decode(text.toByteArray(), 0, text.size());
+        return text.text();
     }
 
     /** Copies the current byte of a string and the ordinary ones after it in the buffer. */
@@ -366,12 +381,12 @@ public final class EdnReader {
      * A spreadsheet may have replaced the commas between fields: {@code :process 0; :type :ok}. That is not a comment.
      */
     private void skipComment() throws IOException {
-        boolean separatesFields = depth > 0
-                && position > 1
-                && !IS_WHITESPACE[buffer[position - 2] & 0xFF]
-                && position + 1 < limit
-                && buffer[position] == ' '
-                && buffer[position + 1] == ':';
+        boolean followsValue =
+                depth > 0 && position > 1 && !IS_WHITESPACE[buffer[position - 2] & 0xFF] && position + 1 < limit;
+        if (followsValue && buffer[position] == '"') {
+            throw new IOException(UnreadableTextException.QUOTED_CELLS);
+        }
+        boolean separatesFields = followsValue && buffer[position] == ' ' && buffer[position + 1] == ':';
         while (current != '\n' && current != END && !separatesFields) {
             advance();
         }

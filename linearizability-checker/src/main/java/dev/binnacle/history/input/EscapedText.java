@@ -1,11 +1,13 @@
 package dev.binnacle.history.input;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
-/** The escapes in strings, which JSON and EDN share. */
+/** Collects a string with the escapes that JSON and EDN share. Half of a surrogate pair stays what it is. */
 public final class EscapedText {
-    private EscapedText() {}
+    private final StringBuilder text = new StringBuilder();
+    private final ByteArrayOutputStream sinceEscape = new ByteArrayOutputStream();
 
     /** Supplies the bytes after the one that was read last. */
     @FunctionalInterface
@@ -13,8 +15,21 @@ public final class EscapedText {
         int read() throws IOException;
     }
 
-    /** Returns the character of an escape in UTF-8. {@code escaped} follows the backslash. */
-    public static byte[] unescape(int escaped, NextByte next) throws IOException {
+    /** Where the bytes go that are no part of an escape. */
+    public ByteArrayOutputStream plain() {
+        return sinceEscape;
+    }
+
+    public String text() {
+        return text + sinceEscape.toString(StandardCharsets.UTF_8);
+    }
+
+    /** Adds the character of an escape. {@code escaped} follows the backslash. */
+    public void unescape(int escaped, NextByte next) throws IOException {
+        if (escaped > 127) {
+            sinceEscape.write(escaped);
+            return;
+        }
         char character = switch (escaped) {
             case 'n' -> '\n';
             case 't' -> '\t';
@@ -24,14 +39,8 @@ public final class EscapedText {
             case 'u' -> unicode(next);
             default -> (char) escaped;
         };
-        if (Character.isHighSurrogate(character)) {
-            next.read();
-            next.read();
-            return new String(new char[] {character, unicode(next)}).getBytes(StandardCharsets.UTF_8);
-        }
-        return escaped > 127
-                ? new byte[] {(byte) escaped}
-                : String.valueOf(character).getBytes(StandardCharsets.UTF_8);
+        text.append(sinceEscape.toString(StandardCharsets.UTF_8)).append(character);
+        sinceEscape.reset();
     }
 
     private static char unicode(NextByte next) throws IOException {

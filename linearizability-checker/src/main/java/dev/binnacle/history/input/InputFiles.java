@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.zip.GZIPInputStream;
 
-/** Opens files as UTF-8 text, whatever they are compressed with and however their text is encoded. */
+/** Opens files as UTF-8 text, whatever they are compressed with. */
 public final class InputFiles {
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int MAGIC_BYTES = 6;
@@ -31,7 +31,7 @@ public final class InputFiles {
             plain.mark(JepsenFile.START_BYTES);
             String start = new String(plain.readNBytes(JepsenFile.START_BYTES), StandardCharsets.ISO_8859_1);
             plain.reset();
-            return JepsenFile.fits(start) ? plain : TextEncoding.toUtf8(plain);
+            return JepsenFile.fits(start) ? plain : new BufferedInputStream(new StrictText(plain, start));
         } catch (IOException | RuntimeException | LinkageError e) {
             in.close();
             throw e;

@@ -1,8 +1,6 @@
 package dev.binnacle.history.input;
 
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Decodes text, or returns an equal string that was decoded recently: names, keys and short values repeat. */
@@ -64,15 +62,8 @@ public final class TextCache {
         return true;
     }
 
-    /** Decodes UTF-8, or what Windows calls ANSI: as UTF-8 all its accented letters would become the same character. */
+    /** The bytes must be valid UTF-8, as {@link StrictText} returns it. */
     public static String decode(byte[] bytes, int start, int length) {
-        String text = new String(bytes, start, length, StandardCharsets.UTF_8);
-        return text.indexOf('\uFFFD') < 0 ? text : decodeOther(text, bytes, start, length);
-    }
-
-    private static String decodeOther(String text, byte[] bytes, int start, int length) {
-        byte[] again = text.getBytes(StandardCharsets.UTF_8);
-        boolean isUtf8 = Arrays.equals(again, 0, again.length, bytes, start, start + length);
-        return isUtf8 ? text : new String(bytes, start, length, Charset.forName("windows-1252"));
+        return new String(bytes, start, length, StandardCharsets.UTF_8);
     }
 }

@@ -1,11 +1,14 @@
 package dev.binnacle.checker.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.luben.zstd.ZstdOutputStream;
 import dev.binnacle.checker.Checker;
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.report.Report;
+import dev.binnacle.history.HistoryReader;
+import dev.binnacle.history.MalformedHistoryException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -27,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZOutputStream;
 
-/** A history has the same verdict however a program, a person or a spreadsheet saves it. */
+/** However a history is saved, it has the same verdict, or a message names the cause. */
 class SavedAgainTest {
     /** A violation only if both accented letters are read correctly. */
     private static final String EDN = """
@@ -67,12 +70,56 @@ class SavedAgainTest {
         assertThat(report.text()).as(description).contains("\u00f6");
     }
 
+    private void assertRefused(byte[] file, String message) {
+        assertThatThrownBy(() -> Checker.report(Files.write(directory.resolve("history"), file)))
+                .isInstanceOf(MalformedHistoryException.class)
+                .hasMessageContaining(message);
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16", "UTF-16LE", "UTF-16BE", "UTF-32", "UTF-32LE", "windows-1252"})
-    void in_any_encoding(String charset) throws Exception {
+    @ValueSource(strings = {"UTF-16LE", "UTF-16BE", "UTF-32", "UTF-32LE", "windows-1252"})
+    void no_encoding_is_guessed(String charset) {
         for (String text : new String[] {EDN, JSON, TEXT, ETCD}) {
-            assertViolation(text.getBytes(Charset.forName(charset)), charset);
+            assertRefused(text.getBytes(Charset.forName(charset)), "save the file as UTF-8");
         }
+    }
+
+    @Test
+    void the_message_names_the_line_that_is_not_utf_8_in_a_long_file() {
+        for (String text : new String[] {EDN, JSON, TEXT, ETCD}) {
+            String ascii = text.replaceAll("[^\\p{ASCII}]", "a");
+            long line = ascii.lines().count() + 100_001;
+
+            assertRefused(
+                    (ascii + "\n".repeat(100_000) + "\u00e4").getBytes(StandardCharsets.ISO_8859_1),
+                    "history:" + line + ": line " + line + " is not UTF-8");
+        }
+    }
+
+    @Test
+    void letters_survive_the_ends_of_buffers() throws Exception {
+        String letters = "\u00e4\u20ac\ud83d\ude00".repeat(30_000);
+        String text = "\uFEFF" + EDN.replace("\u00e4", letters).replace("\u00f6", letters);
+        for (Charset charset : new Charset[] {StandardCharsets.UTF_8, StandardCharsets.UTF_16LE}) {
+            Path file = Files.write(directory.resolve("history"), text.getBytes(charset));
+
+            assertThat(HistoryReader.read(file).shape(1).result()).isEqualTo(letters);
+        }
+    }
+
+    @Test
+    void escapes_of_different_halves_of_a_surrogate_pair_stay_different() throws Exception {
+        for (String text : new String[] {EDN, JSON, TEXT, ETCD}) {
+            String escaped = text.replace("\u00e4", "\u00f6\\udc81").replace("\"\u00f6\"", "\"\u00f6\\udc8d\"");
+            assertViolation(escaped.getBytes(StandardCharsets.UTF_8), escaped);
+        }
+    }
+
+    @Test
+    void what_follows_a_vector_of_events_is_read_too() throws Exception {
+        String vectors = "[" + EDN.replace("{:process 1, :type :invoke", "]\n[{:process 1, :type :invoke") + "]";
+
+        assertViolation(vectors.getBytes(StandardCharsets.UTF_8), vectors);
     }
 
     @Test
@@ -80,6 +127,7 @@ class SavedAgainTest {
         for (String text : new String[] {EDN, JSON, TEXT, ETCD}) {
             assertViolation(("\uFEFF" + text).getBytes(StandardCharsets.UTF_8), "UTF-8");
             assertViolation(("\uFEFF" + text).getBytes(StandardCharsets.UTF_16LE), "UTF-16LE");
+            assertViolation(("\uFEFF" + text).getBytes(StandardCharsets.UTF_16BE), "UTF-16BE");
         }
     }
 
@@ -92,10 +140,10 @@ class SavedAgainTest {
     }
 
     @Test
-    void with_a_title_above_and_a_fence_around_it() throws Exception {
+    void a_title_is_skipped_and_a_fence_is_named() throws Exception {
         for (String text : new String[] {EDN, JSON, TEXT, ETCD}) {
             assertViolation(("Run 7 (it's \"odd\")\n\n" + text).getBytes(StandardCharsets.UTF_8), "title");
-            assertViolation(("```\n" + text + "```\n").getBytes(StandardCharsets.UTF_8), "fence");
+            assertRefused(("```\n" + text + "```\n").getBytes(StandardCharsets.UTF_8), "a fence of Markdown");
         }
     }
 
@@ -107,14 +155,14 @@ class SavedAgainTest {
 
     @ParameterizedTest
     @ValueSource(strings = {",", ";", "\t"})
-    void with_the_quoted_and_empty_cells_of_a_spreadsheet(String separator) throws Exception {
+    void the_quoted_cells_of_a_spreadsheet_are_named(String separator) {
         for (String text : new String[] {EDN, JSON, TEXT, ETCD}) {
             String saved = text.lines()
                     .map(line -> Arrays.stream(line.split("[,\t]", -1))
                             .map(cell -> cell.contains("\"") ? '"' + cell.replace("\"", "\"\"") + '"' : cell)
                             .collect(Collectors.joining(separator, "", separator + separator + "\r\n")))
                     .collect(Collectors.joining());
-            assertViolation(saved.getBytes(StandardCharsets.UTF_8), saved);
+            assertRefused(saved.getBytes(StandardCharsets.UTF_8), "a spreadsheet");
         }
     }
 
