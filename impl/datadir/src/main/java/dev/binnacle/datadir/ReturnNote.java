@@ -21,7 +21,7 @@ public record ReturnNote(Label label, long memberId, long term) {
 
     public byte[] encode() {
         return ChecksummedText.encode(
-                String.format(Locale.ROOT, FORMAT, label.dataDirId(), label.history(), memberId, term));
+                String.format(Locale.ROOT, FORMAT, label.dataDirId(), label.restoreId(), memberId, term));
     }
 
     /** Returns nothing if the bytes are damaged. */

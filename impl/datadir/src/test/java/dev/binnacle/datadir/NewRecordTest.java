@@ -143,7 +143,7 @@ class NewRecordTest {
         DataDirRecord record = open();
 
         assertThat(record.origin()).isEqualTo(origin);
-        assertThat(record.history() != 0).isEqualTo(origin == Origin.RESTORED);
+        assertThat(record.restoreId() != 0).isEqualTo(origin == Origin.RESTORED);
         assertThat(record.id()).isNotEqualTo(9);
         assertThat(record.generation()).isEqualTo(GENERATION);
         assertThat(record.peerUrls()).containsExactly(OTHER_URL);
@@ -166,7 +166,7 @@ class NewRecordTest {
 
         DataDirRecord record = open();
 
-        assertThat(record.history()).isEqualTo(11);
+        assertThat(record.restoreId()).isEqualTo(11);
         assertThat(record.origin()).isEqualTo(Origin.EARLIER);
     }
 
@@ -178,7 +178,7 @@ class NewRecordTest {
         DataDirRecord record = createLog(false);
 
         assertThat(record.origin()).isEqualTo(origin);
-        assertThat(record.history() != 0).isEqualTo(hasContents);
+        assertThat(record.restoreId() != 0).isEqualTo(hasContents);
         assertThat(record.generation()).isEqualTo(GENERATION);
         assertThat(record.peerUrls()).containsExactly(OTHER_URL);
     }
@@ -235,7 +235,7 @@ class NewRecordTest {
         DataDirRecord record = createLog(true);
 
         assertThat(record.id()).isNotEqualTo(former.id());
-        assertThat(record.history()).isNotEqualTo(former.history());
+        assertThat(record.restoreId()).isNotEqualTo(former.restoreId());
         assertThat(record.origin()).isEqualTo(Origin.RESTORED);
         assertThat(record.generation()).isEqualTo(GENERATION);
     }

@@ -1,6 +1,5 @@
 package dev.binnacle.replication;
 
-import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.replication.config.ClusterState;
 import dev.binnacle.replication.config.ReplicaConfig;
@@ -368,7 +367,7 @@ public final class Member<D extends DurableState> {
         } else if (rescue.isFollowing() && phase.state == State.RUNNING) {
             stopFollowing(String.valueOf(loss.get().getMessage()));
         } else {
-            then(enter(State.WAITING, false), done -> heal(loss.get(), reason.exitCode()));
+            then(enter(State.WAITING, false), done -> heal(loss.get(), reason.kind()));
         }
     }
 
@@ -383,7 +382,7 @@ public final class Member<D extends DurableState> {
         phase.closing = isGraceful -> port.stop(Duration.ZERO);
     }
 
-    private void heal(DataLostException loss, int exitCode) throws IOException, StartException {
+    private void heal(DataLostException loss, Termination.Kind kind) throws IOException, StartException {
         if (loss.evidence() == DataLostException.Evidence.UNUSED_FILES) {
             LOG.warn("{}; this member has never used its files, and looks for its cluster again", loss.getMessage());
             opener.setAside(0, 0, config.cluster().otherUrls());
@@ -400,7 +399,7 @@ public final class Member<D extends DurableState> {
                     "; no other member can send the data again, and no file was changed. Check that all volumes are"
                             + " mounted. Otherwise restore a backup (binnacle restore). If only the log is lost, you can instead move"
                             + " the rest of the log away, and continue without its writes (--force-new-cluster)";
-            end(new Termination(exitCode, loss.getMessage() + remedy, loss), false);
+            end(new Termination(kind, loss.getMessage() + remedy, loss), false);
             return;
         }
         // The other members object to the data dir of the last run, or to an empty one.
@@ -554,8 +553,8 @@ public final class Member<D extends DurableState> {
     }
 
     private static void log(Termination reason) {
-        boolean isFailedStart = reason.exitCode() == ExitCodes.FAILURE;
-        (reason.exitCode() == ExitCodes.SUCCESS ? LOG.atInfo() : LOG.atError())
+        boolean isFailedStart = reason.kind() == Termination.Kind.FAILED_START;
+        (reason.kind() == Termination.Kind.ORDERLY ? LOG.atInfo() : LOG.atError())
                 .setCause(reason.isBug() ? reason.cause() : null)
                 .log(isFailedStart ? "cannot start: {}" : "stopping: {}", reason.reason());
         if (reason.cause() != null && !reason.isBug()) {

@@ -1,6 +1,5 @@
 package dev.binnacle.replication;
 
-import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.statemachine.storage.BackendException;
@@ -10,24 +9,36 @@ import org.jspecify.annotations.Nullable;
 /**
  * Why a member has stopped.
  *
- * @param exitCode for its process
  * @param cause null if nothing has failed
  */
 public record Termination(
-        int exitCode, String reason, @Nullable Throwable cause) {
-    /** The member had started, and its disk has failed or it has met a bug. */
-    private static final int EXIT_FAILED = 2;
-
-    public static final Termination ASKED_TO_STOP = new Termination(ExitCodes.SUCCESS, "asked to stop", null);
+        Kind kind, String reason, @Nullable Throwable cause) {
+    public static final Termination ASKED_TO_STOP = new Termination(Kind.ORDERLY, "asked to stop", null);
     public static final Termination REMOVED =
-            new Termination(ExitCodes.SUCCESS, "this member was removed from the cluster", null);
+            new Termination(Kind.ORDERLY, "this member was removed from the cluster", null);
+
+    public enum Kind {
+        ORDERLY,
+        FAILED_START,
+        /** The member had started, and its disk has failed or it has met a bug. */
+        FAILED_RUN
+    }
 
     static Termination ofStart(Throwable failure) {
-        return new Termination(ExitCodes.FAILURE, messageOf(failure), failure);
+        return new Termination(Kind.FAILED_START, messageOf(failure), failure);
     }
 
     public static Termination ofFailure(Throwable failure) {
-        return new Termination(EXIT_FAILED, messageOf(failure), failure);
+        return new Termination(Kind.FAILED_RUN, messageOf(failure), failure);
+    }
+
+    /** For the process of the member, as in etcd. */
+    public int exitCode() {
+        return switch (kind) {
+            case ORDERLY -> 0;
+            case FAILED_START -> 1;
+            case FAILED_RUN -> 2;
+        };
     }
 
     public boolean isRemoval() {

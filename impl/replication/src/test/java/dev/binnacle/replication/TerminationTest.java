@@ -14,8 +14,8 @@ class TerminationTest {
     void a_failure_of_the_start_has_another_exit_code_than_a_later_one() {
         Exception failure = new StartException("the port is in use");
 
-        assertThat(Termination.ofStart(failure)).isEqualTo(new Termination(1, "the port is in use", failure));
-        assertThat(Termination.ofFailure(failure)).isEqualTo(new Termination(2, "the port is in use", failure));
+        assertThat(Termination.ofStart(failure).exitCode()).isOne();
+        assertThat(Termination.ofFailure(failure).exitCode()).isEqualTo(2);
     }
 
     @Test

@@ -61,18 +61,8 @@ public interface PeerHandler {
         return Optional.empty();
     }
 
-    /** Whether that member's log has parted from this one's. A removal in this history does not concern it then. */
-    default boolean hasOtherHistory(long memberId, byte[] introduction) {
-        return false;
-    }
-
-    /** Whether the member with this introduction knows the frame of a message with a stamp. */
-    default boolean readsStamps(byte[] introduction) {
-        return false;
-    }
-
-    /** Whether the member with this introduction knows frames with a checksum of their length. */
-    default boolean checksLengths(byte[] introduction) {
+    /** Whether that member's log has parted from this one's. A removal in this log does not concern it then. */
+    default boolean hasDivergedLog(long memberId, byte[] introduction) {
         return false;
     }
 }

@@ -20,7 +20,7 @@ public interface Transport extends AutoCloseable {
      */
     void send(Message message);
 
-    /** As {@link #send(Message)}, with opaque bytes for a receiver that {@link PeerHandler#readsStamps}. */
+    /** As {@link #send(Message)}, with opaque bytes for the receiver. */
     default void send(Message message, byte[] stamp) {
         send(message);
     }

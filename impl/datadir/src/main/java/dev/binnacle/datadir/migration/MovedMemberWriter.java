@@ -124,14 +124,14 @@ final class MovedMemberWriter {
         List<ClusterMember> members = data.members();
         Origin origin = originOf(members, data.log().hardState());
         long id = new SecureRandom().nextLong() | 1;
-        long history = 0;
+        long restoreId = 0;
         if (note != null) {
             id = note.label().dataDirId();
             // A leader that ran etcd may have added members, and these cannot know the restore id.
-            history = data.log().lastTerm() > note.term() ? 0 : note.label().history();
+            restoreId = data.log().lastTerm() > note.term() ? 0 : note.label().restoreId();
         } else if (data.isUnusedRestore()) {
             origin = Origin.RESTORED;
-            history = RestoredHistory.of(backend);
+            restoreId = RestoredHistory.of(backend);
         }
         ClusterMember self = ClusterMember.find(members, memberId);
         // Until the log has been applied, only the flags say where the other members are.
@@ -142,7 +142,7 @@ final class MovedMemberWriter {
                 id,
                 self == null ? 0 : self.generation(),
                 origin,
-                history,
+                restoreId,
                 Stage.LABELLING,
                 0,
                 new TreeMap<>(),

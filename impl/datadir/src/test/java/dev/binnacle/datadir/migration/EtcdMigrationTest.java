@@ -111,7 +111,7 @@ class EtcdMigrationTest {
         storage.close();
 
         assertThat(storage.dataDir().origin()).isEqualTo(Origin.EARLIER);
-        assertThat(storage.dataDir().history()).isZero();
+        assertThat(storage.dataDir().restoreId()).isZero();
         assertThat(members).singleElement().matches(ClusterMember::hasStarted);
     }
 
@@ -141,7 +141,7 @@ class EtcdMigrationTest {
         storage.close();
 
         assertThat(storage.dataDir().origin()).isEqualTo(hadLeader ? Origin.EARLIER : Origin.RESTORED);
-        assertThat(storage.dataDir().history() == 0).isEqualTo(hadLeader);
+        assertThat(storage.dataDir().restoreId() == 0).isEqualTo(hadLeader);
     }
 
     @ParameterizedTest

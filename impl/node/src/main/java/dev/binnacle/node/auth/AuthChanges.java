@@ -14,7 +14,6 @@ import dev.binnacle.store.auth.Login;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 
 /**
  * Replicates the changes of users and roles while authentication is enabled.
@@ -29,11 +28,10 @@ public final class AuthChanges {
      * The user, the id of its password and the command, each with its length (4) → the revision (8), and the name of
      * the error if there is one.
      */
-    static final PeerRequest<Change, Optional<StoreResponse>> CHANGE = new PeerRequest<>(
+    static final PeerRequest<Change, StoreResponse> CHANGE = new PeerRequest<>(
             12,
             new PeerRequest.Codec<>(Change::encode, Change::decode),
-            new PeerRequest.Codec<>(AuthChanges::encode, AuthChanges::decode),
-            Optional.empty());
+            new PeerRequest.Codec<>(AuthChanges::encode, AuthChanges::decode));
 
     private final NodeContext node;
     private final LeaderAuthChanges leader;
@@ -63,11 +61,8 @@ public final class AuthChanges {
         node.peers().serve(CHANGE, this::serve);
     }
 
-    private void serve(Change change, ResponseCallback<Optional<StoreResponse>> callback) {
-        leader.add(
-                change.login,
-                change.command,
-                (response, failure) -> callback.accept(response == null ? null : Optional.of(response), failure));
+    private void serve(Change change, ResponseCallback<StoreResponse> callback) {
+        leader.add(change.login, change.command, callback);
     }
 
     /**
@@ -75,14 +70,11 @@ public final class AuthChanges {
      */
     public void replicate(Login login, byte[] command, ResponseCallback<StoreResponse> callback) {
         Change change = new Change(login, command);
-        ResponseCallback<Optional<StoreResponse>> onReply = (reply, failure) -> {
+        ResponseCallback<StoreResponse> onReply = (reply, failure) -> {
             if (failure != null) {
                 callback.fail(failure);
             } else {
-                Objects.requireNonNull(reply)
-                        .ifPresentOrElse(
-                                response -> respondWhenApplied(response, callback),
-                                () -> proposeToEarlierRelease(change, callback));
+                respondWhenApplied(Objects.requireNonNull(reply), callback);
             }
         };
         node.replica()
@@ -111,13 +103,7 @@ public final class AuthChanges {
         });
     }
 
-    private void proposeToEarlierRelease(Change change, ResponseCallback<StoreResponse> callback) {
-        LeaderAuthChanges.refusalOf(change.login, node.store().view())
-                .ifPresentOrElse(callback::succeed, () -> node.consensus().replicate(change.command, callback));
-    }
-
-    private static byte[] encode(Optional<StoreResponse> reply) {
-        StoreResponse response = reply.orElseThrow();
+    private static byte[] encode(StoreResponse response) {
         byte[] error = (response.result() instanceof Result.Refused refused
                         ? refused.error().name()
                         : "")
@@ -128,10 +114,10 @@ public final class AuthChanges {
                 .array();
     }
 
-    private static Optional<StoreResponse> decode(byte[] body) {
+    private static StoreResponse decode(byte[] body) {
         String error = new String(body, Long.BYTES, body.length - Long.BYTES, UTF_8);
-        return Optional.of(new StoreResponse(
+        return new StoreResponse(
                 ByteBuffer.wrap(body).getLong(),
-                error.isEmpty() ? new Result.Done() : new Result.Refused(StoreError.valueOf(error))));
+                error.isEmpty() ? new Result.Done() : new Result.Refused(StoreError.valueOf(error)));
     }
 }

@@ -41,9 +41,7 @@ record MemberHash(int hash, long compactRevision, long hashRevision, long curren
         int hash = buffer.getInt();
         long compactRevision = buffer.getLong();
         long hashRevision = buffer.getLong();
-        // Earlier releases do not send their current revision.
-        return new MemberHash(
-                hash, compactRevision, hashRevision, buffer.hasRemaining() ? buffer.getLong() : hashRevision);
+        return new MemberHash(hash, compactRevision, hashRevision, buffer.getLong());
     }
 
     /** Whether both members hashed the same records with another result. */

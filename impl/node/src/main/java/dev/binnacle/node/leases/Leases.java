@@ -36,8 +36,8 @@ public final class Leases implements LeaseApi {
             2, PeerRpcCodec.ID_AND_FLAG, new PeerRequest.Codec<>(Leases::encode, Leases::decodeLeaseTimes));
 
     /** As {@link #RENEW}, followed by the user and the id of its password, each with its length (4). */
-    static final PeerRequest<UserRenewal, Long> RENEW_AS_USER = new PeerRequest<>(
-            20, new PeerRequest.Codec<>(UserRenewal::encode, UserRenewal::decode), PeerRpcCodec.LONG, NOT_ACCEPTED);
+    static final PeerRequest<UserRenewal, Long> RENEW_AS_USER =
+            new PeerRequest<>(20, new PeerRequest.Codec<>(UserRenewal::encode, UserRenewal::decode), PeerRpcCodec.LONG);
 
     private final NodeContext node;
     private final StoreAgent store;

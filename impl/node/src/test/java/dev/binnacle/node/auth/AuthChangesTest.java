@@ -11,8 +11,6 @@ import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.auth.Login;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.CommandCodec;
-import dev.binnacle.transport.PeerException;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -116,23 +114,9 @@ class AuthChangesTest {
         node.follow(2);
         var change = send(newPassword(1));
 
-        node.transport.takeRequest().answer(AuthChanges.CHANGE, Optional.of(new StoreResponse(1, ENDED)));
+        node.transport.takeRequest().answer(AuthChanges.CHANGE, new StoreResponse(1, ENDED));
         node.serveReads();
 
         assertThat(change.value().result()).isEqualTo(ENDED);
-    }
-
-    @Test
-    void a_follower_proposes_the_change_itself_if_its_leader_has_an_earlier_release() {
-        node.follow(2);
-        var change = send(newPassword(1));
-
-        node.transport
-                .takeRequest()
-                .response()
-                .completeExceptionally(new PeerException(PeerException.Kind.REFUSED, "unknown request 12"));
-        serve();
-
-        assertThat(change.value().result()).isEqualTo(new Result.Done());
     }
 }

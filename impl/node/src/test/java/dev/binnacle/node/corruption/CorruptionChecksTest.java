@@ -17,7 +17,6 @@ import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -119,13 +118,6 @@ class CorruptionChecksTest {
             node.environment.thread("corruption-check").resume();
             node.clock.settle();
         }
-    }
-
-    @Test
-    void the_hash_of_an_earlier_release_lacks_the_current_revision() {
-        byte[] shorter = Arrays.copyOf(new MemberHash(1, 2, 3, 4).encode(), 20);
-
-        assertThat(MemberHash.decode(shorter)).isEqualTo(new MemberHash(1, 2, 3, 3));
     }
 
     @Test

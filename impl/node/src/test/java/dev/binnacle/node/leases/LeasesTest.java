@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.node.BareNode;
 import dev.binnacle.replication.fake.Outcome;
+import dev.binnacle.replication.peer.PeerRequest;
+import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.IdAndFlag;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.statemachine.request.ResponseCallback;
@@ -131,23 +133,12 @@ class LeasesTest {
         passScans(2);
 
         Outcome<LeaseTimes> times = node.receive(Leases.TIME_TO_LIVE, new IdAndFlag(7, true));
-        Outcome<Long> renewed = node.receive(Leases.RENEW, 7L);
+        Outcome<Long> renewed = receiveRenewal();
         node.serveReads();
 
         assertThat(times.value()).usingRecursiveComparison().isEqualTo(new LeaseTimes(9, 10, List.of(new byte[] {1, 2
         })));
         assertThat(renewed.value()).isEqualTo(10);
-    }
-
-    @Test
-    void a_leader_of_an_earlier_release_understands_a_renewal_and_a_follower_of_one_confirms_nothing() {
-        node.receive(Leases.RENEW, 7L);
-        assertThat(node.inbox.reads.get(0).asker()).isNull();
-        node.follow(2);
-
-        leases.leaseKeepAlive(7, (ttl, failure) -> {});
-
-        assertThat(node.transport.takeRequest().as(Leases.RENEW)).isEqualTo(7);
     }
 
     @Test
@@ -162,9 +153,9 @@ class LeasesTest {
 
     @Test
     void a_renewal_fails_if_leadership_is_not_confirmed_or_has_ended() {
-        Outcome<Long> unconfirmed = node.receive(Leases.RENEW, 7L);
+        Outcome<Long> unconfirmed = receiveRenewal();
         node.failReads(RequestFailure.TIMEOUT);
-        Outcome<Long> deposed = node.receive(Leases.RENEW, 7L);
+        Outcome<Long> deposed = receiveRenewal();
         node.follow(2);
         node.serveReads();
 
@@ -174,7 +165,7 @@ class LeasesTest {
 
     @Test
     void a_renewal_from_an_earlier_leadership_needs_a_new_confirmation() {
-        Outcome<Long> renewed = node.receive(Leases.RENEW, 7L);
+        Outcome<Long> renewed = receiveRenewal();
         node.follow(2);
         lead();
 
@@ -242,5 +233,11 @@ class LeasesTest {
         passScans(20);
 
         assertThat(node.takeCommands()).containsExactly(REVOKE);
+    }
+
+    /** The server and the term of the sender follow the id of the lease. */
+    private Outcome<Long> receiveRenewal() {
+        return node.receive(
+                new PeerRequest<>(Leases.RENEW.method(), PeerRpcCodec.LONGS, PeerRpcCodec.LONG), List.of(7L, 2L, 0L));
     }
 }

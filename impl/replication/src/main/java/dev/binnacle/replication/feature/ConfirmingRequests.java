@@ -4,12 +4,11 @@ import dev.binnacle.replication.consensus.FollowerTerm;
 import dev.binnacle.replication.peer.PeerRequest;
 import dev.binnacle.statemachine.request.ResponseCallback;
 import java.nio.ByteBuffer;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Requests to the leader that carry the {@link FollowerTerm} of their sender: its server (8) and term (8) follow the
- * usual bytes. A leader of an earlier release ignores them, a follower of one omits them, and both cost only a round.
+ * usual bytes.
  */
 public final class ConfirmingRequests<Q, R> {
     private static final int TERM_BYTES = 2 * Long.BYTES;
@@ -21,22 +20,18 @@ public final class ConfirmingRequests<Q, R> {
 
     /** Serves a request on the leader, and must return at once. */
     public interface Handler<Q, R> {
-        /** @param asker null if the request is of this member, or of an earlier release */
+        /** @param asker null if the request is of this member */
         void handle(Q request, @Nullable FollowerTerm asker, ResponseCallback<R> callback);
     }
 
-    private record Asked<Q>(Q request, @Nullable FollowerTerm asker) {}
+    private record Asked<Q>(Q request, FollowerTerm asker) {}
 
     /** Also serves the other members. The decoder of {@code kind} must ignore the bytes after its own. */
     public ConfirmingRequests(ReplicaContext<?> replica, PeerRequest<Q, R> kind, Handler<Q, R> asLeader) {
         this.replica = replica;
         this.plain = kind.request();
         this.asLeader = asLeader;
-        this.type = new PeerRequest<>(
-                kind.method(),
-                new PeerRequest.Codec<>(this::encode, this::decode),
-                kind.reply(),
-                kind.replyIfUnknown());
+        this.type = new PeerRequest<>(kind.method(), new PeerRequest.Codec<>(this::encode, this::decode), kind.reply());
         replica.peers().serve(type, (asked, callback) -> asLeader.handle(asked.request, asked.asker, callback));
     }
 
@@ -59,7 +54,7 @@ public final class ConfirmingRequests<Q, R> {
 
     private byte[] encode(Asked<Q> asked) {
         byte[] request = plain.encoder().apply(asked.request);
-        FollowerTerm asker = Objects.requireNonNull(asked.asker);
+        FollowerTerm asker = asked.asker;
         return ByteBuffer.allocate(request.length + TERM_BYTES)
                 .put(request)
                 .putLong(asker.serverId())
@@ -70,7 +65,6 @@ public final class ConfirmingRequests<Q, R> {
     private Asked<Q> decode(byte[] body) {
         Q request = plain.decoder().apply(body);
         ByteBuffer rest = ByteBuffer.wrap(body).position(plain.encoder().apply(request).length);
-        return new Asked<>(
-                request, rest.remaining() < TERM_BYTES ? null : new FollowerTerm(rest.getLong(), rest.getLong()));
+        return new Asked<>(request, new FollowerTerm(rest.getLong(), rest.getLong()));
     }
 }

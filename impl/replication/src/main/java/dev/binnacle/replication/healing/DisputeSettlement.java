@@ -89,8 +89,7 @@ final class DisputeSettlement {
     boolean findsDivergence(long memberId, Introduction peer, boolean isWhole) {
         Lineage theirs = peer.lineage();
         LineageGuard guard = node.lineage();
-        return theirs != null
-                && admission.sharesOrigin(memberId, peer, guard.own().current().sharesElection(theirs, 0))
+        return admission.sharesOrigin(memberId, peer, guard.own().current().sharesElection(theirs, 0))
                 && guard.findsDivergence(peer.serverIdOf(memberId), theirs, isWhole, PeerAdmission.urlsOf(peer));
     }
 

@@ -46,7 +46,7 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
     /** A learner behind a long link or with a slow disk is always somewhat behind. */
     private static final int CHECKS_PER_TARGET = 50;
 
-    /** More terms might not fit into the first frame that earlier releases accept. */
+    /** More terms might not fit into the first frame that a member accepts. */
     private static final int INTRODUCED_TERM_COUNT = 8;
 
     private final PeerAdmission admission;
@@ -83,19 +83,17 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
         this.releases = new PeerReleases(
                 node.registry(), release, () -> node.peers().stats().keySet());
         applier.addObserver(this);
-        peers.serve(PeerRpcCodec.MEMBERS, (wantsHistory, callback) -> callback.succeed(describeCluster(wantsHistory)));
+        peers.serve(PeerRpcCodec.MEMBERS, (nothing, callback) -> callback.succeed(describeCluster()));
         peers.serve(
                 PeerRpcCodec.REPLACE_DATA_DIR,
                 (request, callback) -> replaceDataDir(request.id(), request.flag(), callback));
     }
 
-    private ClusterMembers describeCluster(boolean isDetailed) {
+    private ClusterMembers describeCluster() {
         List<ClusterMember> members = applier.applied().members();
         DataDirRecord record = admission.record();
         var sender = new PeerRpcCodec.Sender(identity.memberId(), tokenHash, record.allDataDirs(identity.memberId()));
-        return isDetailed
-                ? new ClusterMembers(identity.clusterId(), members, record.history(), sender)
-                : new ClusterMembers(identity.clusterId(), members);
+        return new ClusterMembers(identity.clusterId(), members, record.restoreId(), sender);
     }
 
     @Override
@@ -106,22 +104,10 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
     }
 
     @Override
-    public boolean hasOtherHistory(long memberId, byte[] introduction) {
+    public boolean hasDivergedLog(long memberId, byte[] introduction) {
         return Introduction.decode(introduction)
                 .filter(peer -> settlement.findsDivergence(memberId, peer, false)
                         || lineage.disputes().has(peer.serverIdOf(memberId)))
-                .isPresent();
-    }
-
-    @Override
-    public boolean readsStamps(byte[] introduction) {
-        return Introduction.decode(introduction).map(Introduction::lineage).isPresent();
-    }
-
-    @Override
-    public boolean checksLengths(byte[] introduction) {
-        return Introduction.decode(introduction)
-                .filter(Introduction::checksLengths)
                 .isPresent();
     }
 
@@ -133,7 +119,7 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
     @Override
     public boolean admits(long memberId, byte[] introduction) {
         // What a diverged log says about the generation of this member does not count.
-        boolean isAdmitted = !hasOtherHistory(memberId, introduction) && admission.admits(memberId, introduction);
+        boolean isAdmitted = !hasDivergedLog(memberId, introduction) && admission.admits(memberId, introduction);
         // The caller may be a leader that was added after the last entry of this member, and needs its replies.
         if (isAdmitted && ClusterMember.find(applier.applied().members(), memberId) == null) {
             Introduction.decode(introduction).ifPresent(peer -> peers.addMember(memberId, PeerAdmission.urlsOf(peer)));
@@ -177,10 +163,6 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
                 || peers.isConnected(memberId)
                 || member.generation() == ServerIds.GENERATION_MAX) {
             callback.fail(PeerRpcCodec.ALREADY_RUNNING);
-        } else if (members.stream()
-                .map(ClusterMember::memberId)
-                .anyMatch(id -> id != memberId && id != identity.memberId() && admission.isOfEarlierRelease(id))) {
-            callback.fail(PeerRpcCodec.RELEASE_TOO_OLD);
         } else {
             replicateReplacement(member, callback);
         }

@@ -74,10 +74,9 @@ public final class PeerAdmission {
                         expectedOf(peerId),
                         hasStarted(peerId),
                         ownUrl.toASCIIString(),
-                        record.history(),
+                        record.restoreId(),
                         release,
-                        lineage,
-                        true)
+                        lineage)
                 .encode();
     }
 
@@ -95,8 +94,7 @@ public final class PeerAdmission {
      */
     boolean sharesOrigin(long peerId, Introduction peer, boolean sharesElection) {
         KnownDataDir expected = expectedOf(peerId);
-        // m2 has healed in one log only. It has an older generation in the other log, and yet it has lost nothing
-        // there.
+        // m2 has healed in one log only. It has an older generation in the other log, yet has lost nothing there.
         boolean knowEachOther = knows(peerId) && (peer.expected().id() != 0 || peer.hasReceiverStarted());
         boolean isPeerOther = hasForgotten(peer.own(), peer.isNew(), expected, hasStarted(peerId))
                 && !(knowEachOther && expected.generation() > 0);
@@ -104,12 +102,16 @@ public final class PeerAdmission {
                 && !(knowEachOther && peer.expected().generation() > 0);
         // m1 has returned to a snapshot from before it was healed, and from before it had met anybody. Its peers know
         // another data dir, but the mark of an election that both logs have shows that m1 is not a new cluster.
-        return record.history() == peer.history() && (sharesElection || (!isPeerOther && !isSelfOther));
+        return record.restoreId() == peer.restoreId() && (sharesElection || (!isPeerOther && !isSelfOther));
     }
 
     boolean admits(long peerId, byte[] bytes) {
         Introduction peer = Introduction.decode(bytes).orElse(null);
-        if (peer == null || isLost) {
+        if (isLost) {
+            return false;
+        } else if (peer == null) {
+            report("member " + Long.toHexString(peerId) + " is refused, because its release is too old for this one."
+                    + " Upgrade all members to the previous release first, and then to this one");
             return false;
         }
         Contact contact = contactWith(peerId, peer);
@@ -134,31 +136,28 @@ public final class PeerAdmission {
     }
 
     private Contact contactWith(long peerId, Introduction peer) {
-        // m2 has lost its disk, and has started again as a founder. It has forgotten its votes, and must not vote
-        // again.
+        // m2 has lost its disk, and has started again as a founder. It has forgotten its votes, and must not vote.
         if (hasForgotten(peer.own(), peer.isNew(), expectedOf(peerId), hasStarted(peerId))) {
             return Contact.PEER_LOST;
         }
-        boolean isSameRestore = peer.history() == record.history();
-        // The peer has no objection to this data dir, or runs a release that knows no ids. The restore ids must still
-        // be
-        // equal: m1 and m2 were restored from different backups, and have the same indexes and terms for other data.
-        if (peer.own().id() == 0 || !hasForgotten(own(), isNew(), peer.expected(), peer.hasReceiverStarted())) {
+        boolean isSameRestore = peer.restoreId() == record.restoreId();
+        // The peer has no objection to this data dir. The restore ids must still be equal: m1 and m2 were restored
+        // from different backups, and have the same indexes and terms for other data.
+        if (!hasForgotten(own(), isNew(), peer.expected(), peer.hasReceiverStarted())) {
             return isSameRestore
                     ? Contact.MATCHING
-                    : peer.history() != 0 ? Contact.PEER_RESTORED : Contact.SELF_RESTORED;
+                    : peer.restoreId() != 0 ? Contact.PEER_RESTORED : Contact.SELF_RESTORED;
         }
         // The operator has restored m1 while m2 still runs. m2 knows the former data dir of m1, but a healing would
-        // undo
-        // the restore. If the same backup was restored before, m2 even has the same restore id, and only the fact that
-        // m1 has never met this data dir of m2 tells them apart.
-        if ((record.history() != 0 && !isSameRestore)
+        // undo the restore. If the same backup was restored before, m2 even has the same restore id, and only the fact
+        // that m1 has never met this data dir of m2 tells them apart.
+        if ((record.restoreId() != 0 && !isSameRestore)
                 || (record.origin() == DataDirRecord.Origin.RESTORED && !hasMet(peerId, peer))) {
             return Contact.PRE_RESTORE;
         }
         // kubeadm's m1 lists only itself, so after the loss of its disk it has begun a cluster in which m2 is a
-        // stranger.
-        // A member that has only lost its record has forgotten whom it has met too, but its database still lists m2.
+        // stranger. A member that has only lost its record has forgotten whom it has met too, but its database still
+        // lists m2.
         boolean isStranger = !knows(peerId)
                 && (record.origin() == DataDirRecord.Origin.EMPTY || ClusterMember.find(members.get(), peerId) == null);
         return isStranger ? Contact.STRANGER : Contact.SELF_LOST;
@@ -191,16 +190,25 @@ public final class PeerAdmission {
     }
 
     private void refuse(Contact contact, String finding, Introduction peer) {
-        refusal = finding + ". Both keep their data. "
+        String reason = finding + ". Both keep their data. "
                 + (contact == Contact.STRANGER
                         ? "This member has since acknowledged writes in a cluster of its own. To keep them, stop the former cluster ("
                                 + peer.peerUrl() + "). To give them up, start this member with an"
                                 + " empty data dir while the former members run"
                         : "Restore the same backup on every member, or start those whose data you no longer want with an"
                                 + " empty data dir");
-        if (contact != Contact.PEER_LOST && !hasReportedRefusal) { // a peer that has lost its data heals by itself
+        if (contact == Contact.PEER_LOST) { // a peer that has lost its data heals by itself
+            refusal = reason;
+        } else {
+            report(reason);
+        }
+    }
+
+    private void report(String reason) {
+        refusal = reason;
+        if (!hasReportedRefusal) {
             hasReportedRefusal = true;
-            LOG.error("{}", refusal);
+            LOG.error("{}", reason);
         }
     }
 
@@ -212,14 +220,13 @@ public final class PeerAdmission {
     /** Whether the member with {@code actual} is not the one that another member knows. */
     private static boolean hasForgotten(KnownDataDir actual, boolean isNew, KnownDataDir expected, boolean hasStarted) {
         // Only the leader gives out generations, each once. An older one is the volume that m2 had before its healing.
-        // A
-        // newer one means that m2 has healed while the other member was off.
+        // A newer one means that m2 has healed while the other member was off.
         if (actual.generation() != expected.generation()) {
             return actual.generation() < expected.generation();
         }
-        // The two have met, and m2 has been emptied since. The id 0 means that m2 went back to a release without ids.
+        // The two have met, and m2 has been emptied since.
         if (expected.id() != 0) {
-            return actual.id() != 0 && actual.id() != expected.id();
+            return actual.id() != expected.id();
         }
         // m3 has never met m2, but has the entry with which m2 published itself through m1. Nobody does that without
         // contact, so an m2 that has met nobody has been emptied since.
@@ -280,13 +287,6 @@ public final class PeerAdmission {
     /** Whether this member has any sign that the other one has run. */
     boolean knows(long peerId) {
         return record.peers().containsKey(peerId) || hasStarted(peerId);
-    }
-
-    /** Whether the other member was last seen with a release that cannot apply the replacement of a data dir. */
-    boolean isOfEarlierRelease(long peerId) {
-        KnownDataDir met = record.peers().get(peerId);
-        // After an upgrade, m1 has not yet met m3, which is off. m3 has run, and may still have the earlier release.
-        return met == null ? hasStarted(peerId) && record.origin() == DataDirRecord.Origin.EARLIER : met.id() == 0;
     }
 
     /** Remembers where the other members are, for the day when the database is lost. */

@@ -155,7 +155,7 @@ public final class ReplacementRequest {
     private void onMembers(URI url, PeerRpcCodec.@Nullable ClusterMembers cluster) {
         if (cluster != null && loss.witnesses().contains(url)) {
             witnessHeardNs = clock.nowNs();
-            witnessRestoreId = cluster.history();
+            witnessRestoreId = cluster.restoreId();
         }
         Optional<ClusterMember> self =
                 cluster == null ? Optional.empty() : client.addresses().findSelf(config, cluster.members());
@@ -172,8 +172,7 @@ public final class ReplacementRequest {
             long memberId = self.get().memberId();
             urls.addAll(DataDirRecord.urlsOfOthers(cluster.members(), memberId));
             boolean isKnownToOther = notKnowing.contains(url) && !knowing.isEmpty();
-            // The leader needs a read and a write. If this member gave up earlier, each attempt would use up a
-            // generation.
+            // The leader needs a read and a write. With a shorter wait, each attempt would use up a generation.
             Duration timeout = Duration.ofMillis(2 * config.timing().requestTimeoutMs());
             deciding.add(url);
             client.replaceDataDir(url, memberId, isKnownToOther, timeout, (granted, failure) -> {
@@ -184,14 +183,14 @@ public final class ReplacementRequest {
                 }
                 if (granted != null) {
                     var identity = new WalIdentity(granted.cluster().clusterId(), memberId);
-                    var state = new InitialState(identity, granted.cluster().members(), List.of(), cluster.history());
+                    var state = new InitialState(identity, granted.cluster().members(), List.of(), cluster.restoreId());
                     result.complete(Optional.of(new Granted(state, granted.generation())));
                 } else {
                     if (failure == RequestFailure.NOT_LEADER && !isKnownToOther) {
                         notKnowing.remove(url);
                         knowing.add(url);
                     }
-                    if (failure == RequestFailure.MEMBER_NOT_FOUND && isOtherRestore(cluster.history())) {
+                    if (failure == RequestFailure.MEMBER_NOT_FOUND && isOtherRestore(cluster.restoreId())) {
                         result.complete(Optional.empty());
                     }
                     onRefusal(url, memberId, failure);
@@ -206,7 +205,7 @@ public final class ReplacementRequest {
 
     private boolean mayReplaceFiles(URI url, PeerRpcCodec.ClusterMembers cluster, long memberId) {
         WalIdentity ofLog = files.logIdentity();
-        if (files.history() != 0 && files.history() != cluster.history()) {
+        if (files.restoreId() != 0 && files.restoreId() != cluster.restoreId()) {
             obstacle = "this member belongs to a restored cluster, and the member at " + url + " has other data";
             return false;
         } else if (ofLog != null && !ofLog.equals(new WalIdentity(cluster.clusterId(), memberId))) {
@@ -229,8 +228,6 @@ public final class ReplacementRequest {
             obstacle = "the member at " + url + " knows no member with the URLs of --initial-advertise-peer-urls";
         } else if (failure == PeerRpcCodec.ALREADY_RUNNING) {
             obstacle = "another process runs as this member";
-        } else if (failure == PeerRpcCodec.RELEASE_TOO_OLD) {
-            obstacle = "it waits until all other members run a release that can send the data again";
         } else if (failure == RequestFailure.TIMEOUT) {
             obstacle = NO_MAJORITY;
         }

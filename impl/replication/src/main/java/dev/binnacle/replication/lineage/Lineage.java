@@ -166,7 +166,7 @@ public record Lineage(List<TermSpan> spans, long commitIndex) {
                                 .number(span.lastIndex() - span.firstIndex())));
     }
 
-    /** Returns nothing if the bytes end at {@code offset}, as those of earlier releases do, or are malformed. */
+    /** Returns nothing if the bytes end at {@code offset}, or are malformed. */
     public static Optional<Lineage> decode(byte[] bytes, int offset) {
         return read(new CommandReader(bytes, Math.min(offset, bytes.length)));
     }

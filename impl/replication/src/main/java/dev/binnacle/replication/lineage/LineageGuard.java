@@ -121,7 +121,7 @@ public final class LineageGuard {
     /**
      * Whether the core may get this message.
      *
-     * @param stamp empty from an earlier release, whose messages only the core itself checks
+     * @param stamp empty if the message has none; only the core itself checks it then
      */
     public boolean passes(Message message, byte[] stamp) {
         boolean agrees = stamp.length == 0

@@ -147,8 +147,7 @@ public final class WalAgent implements Agent {
         if (!entries.isEmpty()) {
             metrics.recordAppended(entries.term(entries.size() - 1), entries.index(entries.size() - 1));
         }
-        // Term and vote must be durable. The commit index may be lost: it is volatile state in figure 2 of the Raft
-        // paper.
+        // Term and vote must be durable. The commit index may be lost: it is volatile in figure 2 of the Raft paper.
         boolean changesTermOrVote = hardState != null && (hardState.term() != term || hardState.votedFor() != votedFor);
         if (hardState != null) {
             term = hardState.term();

@@ -151,7 +151,7 @@ public final class Bootstrap {
                 List.of(ClusterIds.ofInitialMember(urls, config.cluster().token())));
         if (config.cluster().otherUrls().isEmpty()
                 && config.cluster().state() != ClusterState.EXISTING
-                && storage.dataDir().history() != 0
+                && storage.dataDir().restoreId() != 0
                 && !storage.dataDir().peerUrls().isEmpty()
                 && storage.identity().clusterId() != idOfFlags) {
             LOG.warn("--initial-cluster lists only this member, but its restored cluster has more. If this member lost"
@@ -306,7 +306,7 @@ public final class Bootstrap {
                         client.addresses()
                                 .findSelf(config, cluster.members())
                                 .filter(self -> cluster.clusterId() == removed.clusterId()
-                                        && cluster.history() == files.history())
+                                        && cluster.restoreId() == files.restoreId())
                                 .filter(self -> self.isNewlyAdded() && self.memberId() != removed.memberId())
                                 .ifPresent(self ->
                                         result.complete(Optional.of(FoundingRounds.joining(cluster, self.memberId()))));

@@ -90,9 +90,8 @@ final class FoundingRounds {
                 && record.origin() == DataDirRecord.Origin.EMPTY
                 && files.logIdentity() != null;
         // Such a member must not write the first entries from its flags. m3 has joined the restored m1, whose log has
-        // no
-        // such entries. Or m4 was added, and has another id than its flags give. With auto, m3 was killed before it had
-        // created a log; it has taken no part yet, and the answers of all members decide again.
+        // no such entries. Or m4 was added, and has another id than its flags give. With auto, m3 was killed before it
+        // had created a log; it has taken no part yet, and the answers of all members decide again.
         return has(ClusterState.EXISTING)
                 || (files.hasJoinedRestoredCluster() && !(files.isEmpty() && has(ClusterState.AUTO)))
                 || (hasRunEmpty
@@ -117,8 +116,7 @@ final class FoundingRounds {
         if (has(ClusterState.EXISTING) && found.isEmpty()) {
             return joinExisting(answers);
         }
-        // The operator has restored m1, m2 still has the former data, and the empty m3 cannot know which data is
-        // wanted.
+        // The operator has restored m1, and m2 has the former data. The empty m3 cannot know which data is wanted.
         if (countClusters(answers) > 1) {
             note(
                     Finding.TWO_CLUSTERS,
@@ -166,8 +164,9 @@ final class FoundingRounds {
             // m1 was restored and awaits the emptied m3. m2 has the former data, and knows the former m3, but a healing
             // from m2 would bring back what the operator has given up.
             boolean isReplaced = answers.clusters().values().stream()
-                    .anyMatch(other ->
-                            other.history() != 0 && other.history() != cluster.history() && !knowsOtherFiles(other));
+                    .anyMatch(other -> other.restoreId() != 0
+                            && other.restoreId() != cluster.restoreId()
+                            && !knowsOtherFiles(other));
             if (!files.isEmpty() || !knowsOtherFiles(cluster) || isReplaced || !found.isEmpty()) {
                 return;
             }
@@ -205,7 +204,7 @@ final class FoundingRounds {
 
     private static long countClusters(Answers answers) {
         return answers.clusters().values().stream()
-                .map(cluster -> List.of(cluster.clusterId(), cluster.history()))
+                .map(cluster -> List.of(cluster.clusterId(), cluster.restoreId()))
                 .distinct()
                 .count();
     }
@@ -231,25 +230,21 @@ final class FoundingRounds {
     /**
      * Whether the flags ask for a new cluster in place of this one. A cluster stores no token. An id that follows from
      * this member's token proves that it is the same. A restore or a change of the members may have left no such id,
-     * so the token of the sender decides then. An earlier release sends none, and counts as different only while it has
-     * exactly its founders.
+     * so the token of the sender decides then.
      */
     private boolean hasOtherToken(ClusterMembers cluster) {
         String token = config.cluster().token();
         boolean isFoundedWithToken = cluster.clusterId() == ofFlags.identity().clusterId()
                 || cluster.members().stream()
                         .anyMatch(member -> member.memberId() == ClusterIds.ofInitialMember(member.peerUrls(), token));
-        if (has(ClusterState.EXISTING) || isFoundedWithToken) {
-            return false;
-        }
-        return cluster.sender().plan() == 0
-                ? hasOnlyFounders(cluster)
-                : cluster.sender().plan() != ClusterIds.ofToken(token);
+        return !has(ClusterState.EXISTING)
+                && !isFoundedWithToken
+                && cluster.sender().plan() != ClusterIds.ofToken(token);
     }
 
     static InitialState joining(ClusterMembers cluster, long memberId) {
         return new InitialState(
-                new WalIdentity(cluster.clusterId(), memberId), cluster.members(), List.of(), cluster.history());
+                new WalIdentity(cluster.clusterId(), memberId), cluster.members(), List.of(), cluster.restoreId());
     }
 
     /** Finds an answer of a cluster that is not the one of the flags, or that has removed this member. */
@@ -276,7 +271,7 @@ final class FoundingRounds {
     private void findForNew(Answers answers, boolean hasTimedOut) {
         answers.clusters().values().stream()
                 .filter(cluster -> !knowsOtherFiles(cluster))
-                .max(Comparator.comparing(cluster -> cluster.history() != 0))
+                .max(Comparator.comparing(cluster -> cluster.restoreId() != 0))
                 .ifPresent(cluster -> note(Finding.NEVER_MET, stateIn(cluster)));
         // m1 knows that this member has run, but its answer was too slow. A refused connection shows that m1 is off.
         if (hasTimedOut && roundCount < ATTEMPT_COUNT) {
@@ -286,7 +281,7 @@ final class FoundingRounds {
     }
 
     private InitialState stateIn(ClusterMembers cluster) {
-        return cluster.history() == 0 ? ofFlags : joining(cluster, own.memberId());
+        return cluster.restoreId() == 0 ? ofFlags : joining(cluster, own.memberId());
     }
 
     private void findForAuto(Answers answers) {

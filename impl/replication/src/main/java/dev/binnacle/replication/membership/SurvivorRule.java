@@ -43,7 +43,7 @@ final class SurvivorRule {
      */
     boolean mustFollow(Answers answers, Findings files) {
         List<ClusterMembers> running = answers.clusters().values().stream()
-                .filter(cluster -> cluster.history() == files.history())
+                .filter(cluster -> cluster.restoreId() == files.restoreId())
                 .toList();
         return isSurvivor
                 && running.stream()

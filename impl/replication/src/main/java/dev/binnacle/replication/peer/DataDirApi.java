@@ -17,18 +17,8 @@ public interface DataDirApi {
         return Optional.empty();
     }
 
-    /** As {@link dev.binnacle.transport.PeerHandler#hasOtherHistory}. */
-    default boolean hasOtherHistory(long memberId, byte[] introduction) {
-        return false;
-    }
-
-    /** As {@link dev.binnacle.transport.PeerHandler#readsStamps}. */
-    default boolean readsStamps(byte[] introduction) {
-        return false;
-    }
-
-    /** As {@link dev.binnacle.transport.PeerHandler#checksLengths}. */
-    default boolean checksLengths(byte[] introduction) {
+    /** As {@link dev.binnacle.transport.PeerHandler#hasDivergedLog}. */
+    default boolean hasDivergedLog(long memberId, byte[] introduction) {
         return false;
     }
 

@@ -10,7 +10,7 @@ import dev.binnacle.transport.Responder;
 public record EmptyMemberHandler(PeerRpcCodec.Sender sender) implements PeerHandler {
     @Override
     public void onRequest(long fromMemberId, int method, byte[] body, Responder responder) {
-        if (method == PeerRpcCodec.MEMBERS.method() && body.length > 0) {
+        if (method == PeerRpcCodec.MEMBERS.method()) {
             responder.succeed(PeerRpcCodec.MEMBERS.reply().encoder().apply(ClusterMembers.ofEmptyMember(sender)));
         } else {
             responder.refuse("this member is still starting");

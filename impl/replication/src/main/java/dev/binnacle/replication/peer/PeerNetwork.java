@@ -107,7 +107,7 @@ public final class PeerNetwork implements AutoCloseable {
     void onRequest(int method, byte[] body, Responder responder) {
         BiConsumer<byte[], Responder> handler = handlers.get(method);
         if (handler == null) {
-            responder.refuse(PeerRequest.UNKNOWN + method);
+            responder.refuse("unknown request " + method);
             return;
         }
         try {

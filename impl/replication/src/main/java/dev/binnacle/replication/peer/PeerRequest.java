@@ -7,29 +7,16 @@ import dev.binnacle.transport.Responder;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One kind of request between members. A feature defines it as a constant, answers it with {@link PeerNetwork#serve}
  * and sends it with {@link PeerNetwork#request}. A failure travels as the name of its {@link RequestFailure}.
  *
  * @param method the number on the wire; no two kinds share one, and no release gives a number another meaning
- * @param replyIfUnknown stands for the reply of an earlier release that lacks this kind; null if that is a failure
  * @param <Q> the request
  * @param <R> the reply
  */
-public record PeerRequest<Q, R>(
-        int method,
-        Codec<Q> request,
-        Codec<R> reply,
-        @Nullable R replyIfUnknown) {
-    /** The refusal of a kind that a member does not serve, before its number. */
-    static final String UNKNOWN = "unknown request ";
-
-    public PeerRequest(int method, Codec<Q> request, Codec<R> reply) {
-        this(method, request, reply, null);
-    }
-
+public record PeerRequest<Q, R>(int method, Codec<Q> request, Codec<R> reply) {
     /** @param decoder throws a runtime exception if the bytes are malformed */
     public record Codec<T>(Function<T, byte[]> encoder, Function<byte[], T> decoder) {}
 
@@ -50,19 +37,9 @@ public record PeerRequest<Q, R>(
 
     /** Passes the outcome of a request that was sent to {@code callback}. */
     void complete(CompletionStage<byte[]> sent, ResponseCallback<R> callback) {
-        var unused = sent.thenApply(reply.decoder).whenComplete((value, exception) -> {
-            if (exception != null && replyIfUnknown != null && isUnknown(exception)) {
-                callback.succeed(replyIfUnknown);
-            } else {
-                callback.accept(value, exception == null ? null : failureOf(exception));
-            }
-        });
-    }
-
-    private boolean isUnknown(Throwable exception) {
-        return exception.getCause() instanceof PeerException peer
-                && peer.kind() == PeerException.Kind.REFUSED
-                && peer.refusal().equals(UNKNOWN + method);
+        var unused = sent.thenApply(reply.decoder)
+                .whenComplete(
+                        (value, exception) -> callback.accept(value, exception == null ? null : failureOf(exception)));
     }
 
     private static RequestFailure failureOf(Throwable exception) {

@@ -115,17 +115,7 @@ public final class PeerRequestHandler implements PeerHandler {
     }
 
     @Override
-    public boolean hasOtherHistory(long memberId, byte[] introduction) {
-        return dataDirs.hasOtherHistory(memberId, introduction);
-    }
-
-    @Override
-    public boolean readsStamps(byte[] introduction) {
-        return dataDirs.readsStamps(introduction);
-    }
-
-    @Override
-    public boolean checksLengths(byte[] introduction) {
-        return dataDirs.checksLengths(introduction);
+    public boolean hasDivergedLog(long memberId, byte[] introduction) {
+        return dataDirs.hasDivergedLog(memberId, introduction);
     }
 }

@@ -27,7 +27,7 @@ public final class PeerRpcCodec {
 
     public static final Codec<List<Long>> LONGS = new Codec<>(PeerRpcCodec::encodeLongs, PeerRpcCodec::decodeLongs);
 
-    /** An id (8) and a flag (1), which earlier releases may leave out. */
+    /** An id (8) and a flag (1). */
     public static final Codec<IdAndFlag> ID_AND_FLAG = new Codec<>(IdAndFlag::encode, IdAndFlag::decode);
 
     /** The cluster id (8), then each member with its length (4). */
@@ -35,14 +35,11 @@ public final class PeerRpcCodec {
             new Codec<>(PeerRpcCodec::encode, PeerRpcCodec::decodeClusterMembers);
 
     /**
-     * Needs no member id, so that a new member can send it. If the request has a body, -1 (4), the restore id of the
-     * cluster (8) and the {@link Sender} follow the members. Earlier releases send no sender and no restore id of 0,
-     * and ignore the sender.
+     * Needs no member id, so that a new member can send it. The request is the byte 1. In the reply, -1 (4), the
+     * restore id of the cluster (8) and the {@link Sender} follow the members.
      */
-    public static final PeerRequest<Boolean, ClusterMembers> MEMBERS = new PeerRequest<>(
-            4,
-            new Codec<>(wantsHistory -> wantsHistory ? new byte[] {1} : new byte[0], bytes -> bytes.length > 0),
-            CLUSTER_MEMBERS);
+    public static final PeerRequest<Boolean, ClusterMembers> MEMBERS =
+            new PeerRequest<>(4, new Codec<>(nothing -> new byte[] {1}, bytes -> true), CLUSTER_MEMBERS);
 
     /**
      * The id of a member that has lost its data, and whether another member knows that it has run → its new generation
@@ -53,9 +50,6 @@ public final class PeerRpcCodec {
 
     /** Refuses {@link #REPLACE_DATA_DIR}: another process runs as the member. */
     public static final RequestFailure ALREADY_RUNNING = RequestFailure.MEMBER_ID_EXISTS;
-
-    /** Refuses {@link #REPLACE_DATA_DIR}: some member runs a release that cannot apply the replacement. */
-    public static final RequestFailure RELEASE_TOO_OLD = RequestFailure.UNHEALTHY_CLUSTER;
 
     private PeerRpcCodec() {}
 
@@ -70,7 +64,7 @@ public final class PeerRpcCodec {
 
         private static IdAndFlag decode(byte[] body) {
             ByteBuffer buffer = ByteBuffer.wrap(body);
-            return new IdAndFlag(buffer.getLong(), buffer.hasRemaining() && buffer.get() != 0);
+            return new IdAndFlag(buffer.getLong(), buffer.get() != 0);
         }
     }
 
@@ -94,8 +88,7 @@ public final class PeerRpcCodec {
     /**
      * Who has answered. The URL does not tell, because a name may lead to an old address.
      *
-     * @param plan a hash of the cluster that an empty member would found, or of the token of a running member;
-     *     earlier releases send 0 for the latter
+     * @param plan a hash of the cluster that an empty member would found, or of the token of a running member
      * @param dataDirs that of the sender, and those with which it knows other members, by member id
      */
     public record Sender(long memberId, long plan, Map<Long, KnownDataDir> dataDirs) {
@@ -124,7 +117,7 @@ public final class PeerRpcCodec {
      *
      * @param members none if the sender is empty, or has not received them yet
      */
-    public record ClusterMembers(long clusterId, List<ClusterMember> members, long history, Sender sender) {
+    public record ClusterMembers(long clusterId, List<ClusterMember> members, long restoreId, Sender sender) {
         public static ClusterMembers ofEmptyMember(Sender sender) {
             return new ClusterMembers(0, List.of(), 0, sender);
         }
@@ -134,20 +127,17 @@ public final class PeerRpcCodec {
             return clusterId == 0;
         }
 
-        public ClusterMembers(long clusterId, List<ClusterMember> members, long history) {
-            this(clusterId, members, history, Sender.UNKNOWN);
-        }
-
+        /** For the replies to other requests, which have only the members. */
         public ClusterMembers(long clusterId, List<ClusterMember> members) {
-            this(clusterId, members, 0);
+            this(clusterId, members, 0, Sender.UNKNOWN);
         }
     }
 
     private static byte[] encode(ClusterMembers cluster) {
         List<byte[]> encoded = new ArrayList<>();
         byte[] sender = cluster.sender.equals(Sender.UNKNOWN) ? new byte[0] : cluster.sender.encode();
-        boolean hasHistory = cluster.history != 0 || sender.length > 0;
-        int size = Long.BYTES + (hasHistory ? Integer.BYTES + Long.BYTES : 0) + sender.length;
+        boolean hasSender = sender.length > 0;
+        int size = Long.BYTES + (hasSender ? Integer.BYTES + Long.BYTES : 0) + sender.length;
         for (ClusterMember member : cluster.members) {
             byte[] bytes = MemberCodec.encode(new MemberCommand.AddMember(member));
             encoded.add(bytes);
@@ -155,8 +145,8 @@ public final class PeerRpcCodec {
         }
         ByteBuffer buffer = ByteBuffer.allocate(size).putLong(cluster.clusterId);
         encoded.forEach(bytes -> buffer.putInt(bytes.length).put(bytes));
-        if (hasHistory) {
-            buffer.putInt(-1).putLong(cluster.history).put(sender);
+        if (hasSender) {
+            buffer.putInt(-1).putLong(cluster.restoreId).put(sender);
         }
         return buffer.array();
     }
@@ -167,10 +157,9 @@ public final class PeerRpcCodec {
         List<ClusterMember> members = new ArrayList<>();
         while (buffer.hasRemaining()) {
             if (buffer.getInt(buffer.position()) == -1) {
-                long history =
+                long restoreId =
                         buffer.position(buffer.position() + Integer.BYTES).getLong();
-                return new ClusterMembers(
-                        clusterId, members, history, buffer.hasRemaining() ? Sender.decode(buffer) : Sender.UNKNOWN);
+                return new ClusterMembers(clusterId, members, restoreId, Sender.decode(buffer));
             }
             MemberCommand command = MemberCodec.decode(readBytes(buffer), 0);
             if (!(command instanceof MemberCommand.AddMember add)) {

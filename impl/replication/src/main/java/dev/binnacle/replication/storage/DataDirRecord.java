@@ -22,7 +22,7 @@ import java.util.random.RandomGenerator;
  *
  * @param id random, never 0
  * @param generation of the member; see {@link dev.binnacle.raft.ServerIds}
- * @param history the restore id, which tells apart clusters that have the same members. It is 0 for a cluster that
+ * @param restoreId tells apart clusters that have the same members. It is 0 for a cluster that
  *     began empty, in etcd, or under an earlier release; a restore and a forced new cluster give it another value
  * @param formerId the id that log and database may still carry until the record is complete; 0 for no label
  * @param peers by member id
@@ -34,7 +34,7 @@ public record DataDirRecord(
         long id,
         int generation,
         Origin origin,
-        long history,
+        long restoreId,
         Stage stage,
         long formerId,
         SortedMap<Long, KnownDataDir> peers,
@@ -79,21 +79,21 @@ public record DataDirRecord(
     }
 
     public Label label() {
-        return new Label(id, history);
+        return new Label(id, restoreId);
     }
 
     DataDirRecord withStage(Stage next, long labelledId) {
-        return new DataDirRecord(id, generation, origin, history, next, labelledId, peers, peerUrls, restoredAtMs);
+        return new DataDirRecord(id, generation, origin, restoreId, next, labelledId, peers, peerUrls, restoredAtMs);
     }
 
-    DataDirRecord withHistory(long next) {
+    DataDirRecord withRestoreId(long next) {
         return new DataDirRecord(id, generation, origin, next, stage, formerId, peers, peerUrls, restoredAtMs);
     }
 
     public DataDirRecord withPeer(long memberId, KnownDataDir dataDir) {
         SortedMap<Long, KnownDataDir> more = new TreeMap<>(peers);
         more.put(memberId, dataDir);
-        return new DataDirRecord(id, generation, origin, history, stage, formerId, more, peerUrls, restoredAtMs);
+        return new DataDirRecord(id, generation, origin, restoreId, stage, formerId, more, peerUrls, restoredAtMs);
     }
 
     /** The record of the same data dir, once a backup has been restored into it. */
@@ -103,7 +103,7 @@ public record DataDirRecord(
 
     public DataDirRecord withPeers(Map<Long, KnownDataDir> dataDirs) {
         return new DataDirRecord(
-                id, generation, origin, history, stage, formerId, new TreeMap<>(dataDirs), peerUrls, restoredAtMs);
+                id, generation, origin, restoreId, stage, formerId, new TreeMap<>(dataDirs), peerUrls, restoredAtMs);
     }
 
     /** The data dirs of the other members, and this one under {@code memberId}. */
@@ -112,11 +112,11 @@ public record DataDirRecord(
     }
 
     public DataDirRecord withPeerUrls(List<URI> urls) {
-        return new DataDirRecord(id, generation, origin, history, stage, formerId, peers, urls, restoredAtMs);
+        return new DataDirRecord(id, generation, origin, restoreId, stage, formerId, peers, urls, restoredAtMs);
     }
 
     public DataDirRecord restoredAt(long timeMs) {
-        return new DataDirRecord(id, generation, origin, history, stage, formerId, peers, peerUrls, timeMs);
+        return new DataDirRecord(id, generation, origin, restoreId, stage, formerId, peers, peerUrls, timeMs);
     }
 
     /** Whether the log or the database with this label is a part of this data dir. */
@@ -135,7 +135,7 @@ public record DataDirRecord(
                 .append("\norigin ")
                 .append(origin.name().toLowerCase(Locale.ROOT))
                 .append("\nhistory ")
-                .append(Long.toHexString(history))
+                .append(Long.toHexString(restoreId))
                 .append("\nstage ")
                 .append(stage.name().toLowerCase(Locale.ROOT))
                 .append("\nformer-id ")

@@ -163,9 +163,9 @@ public record Findings(
         return record == null ? label.dataDirId() : record.id();
     }
 
-    /** The restore id, as {@link DataDirRecord#history}; 0 if no file tells it. */
-    public long history() {
-        return record == null ? label.history() : record.history();
+    /** As {@link DataDirRecord#restoreId}; 0 if no file tells it. */
+    public long restoreId() {
+        return record == null ? label.restoreId() : record.restoreId();
     }
 
     /** Whether the member has no data and has never had contact, so that only the others know whether it has run. */
@@ -177,6 +177,6 @@ public record Findings(
 
     /** Whether the member has joined a restored cluster, so that it must not begin a new one from its flags. */
     public boolean hasJoinedRestoredCluster() {
-        return record != null && record.origin() == DataDirRecord.Origin.EMPTY && record.history() != 0;
+        return record != null && record.origin() == DataDirRecord.Origin.EMPTY && record.restoreId() != 0;
     }
 }

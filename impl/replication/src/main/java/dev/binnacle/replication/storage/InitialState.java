@@ -26,25 +26,25 @@ import java.util.TreeMap;
  *
  * @param members all members of the cluster, ascending by id
  * @param entries first entries of the log of a new cluster; empty when joining one
- * @param history the restore id of the cluster; see {@link DataDirRecord#history}
+ * @param restoreId of the cluster; see {@link DataDirRecord#restoreId}
  * @param peers the data dirs with which the other members have agreed to the founding, by member id
  */
 public record InitialState(
         WalIdentity identity,
         List<ClusterMember> members,
         List<Entry> entries,
-        long history,
+        long restoreId,
         Map<Long, KnownDataDir> peers) {
     /** For a member that learns the data dirs of the others at the first contact. */
-    public InitialState(WalIdentity identity, List<ClusterMember> members, List<Entry> entries, long history) {
-        this(identity, members, entries, history, Map.of());
+    public InitialState(WalIdentity identity, List<ClusterMember> members, List<Entry> entries, long restoreId) {
+        this(identity, members, entries, restoreId, Map.of());
     }
 
     /** @param dataDirs may include that of this member */
     public InitialState withPeers(Map<Long, KnownDataDir> dataDirs) {
         Map<Long, KnownDataDir> others = new TreeMap<>(dataDirs);
         others.remove(identity.memberId());
-        return new InitialState(identity, members, entries, history, others);
+        return new InitialState(identity, members, entries, restoreId, others);
     }
 
     /**

@@ -8,9 +8,9 @@ import java.util.regex.Pattern;
  * The file in the directory of the log, and in that of the database, that names the data dir to which they belong.
  *
  * @param dataDirId as {@link DataDirRecord#id}
- * @param history the restore id, as {@link DataDirRecord#history}, for the day when that record is lost
+ * @param restoreId as {@link DataDirRecord#restoreId}, for the day when that record is lost
  */
-public record Label(long dataDirId, long history) {
+public record Label(long dataDirId, long restoreId) {
     /** Stands for the missing label of files that an earlier release or the move from etcd has created. */
     public static final Label NONE = new Label(0, 0);
 
@@ -22,12 +22,12 @@ public record Label(long dataDirId, long history) {
      * show that start, because they may stay as the restore has left them until the next flush.
      */
     boolean showsEarlierStart() {
-        return history != 0;
+        return restoreId != 0;
     }
 
     public byte[] encode() {
         return ChecksummedText.encode("part of the binnacle data dir " + Long.toHexString(dataDirId) + "\nhistory "
-                + Long.toHexString(history) + "\n");
+                + Long.toHexString(restoreId) + "\n");
     }
 
     /** Whether the checksum is right, but the text is not one that this release writes. */

@@ -48,7 +48,7 @@ public final class MembershipCodec {
         return buffer.remaining() < Long.BYTES ? 0 : buffer.getLong();
     }
 
-    /** Where the bytes of {@link #encode} end in the header of a snapshot. Earlier releases ignore what follows. */
+    /** Where the bytes of {@link #encode} end in the header of a snapshot.  */
     public static int endOffset(byte[] header) {
         ByteBuffer buffer = ByteBuffer.wrap(header);
         decodeIds(buffer);

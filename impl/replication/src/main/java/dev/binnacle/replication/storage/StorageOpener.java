@@ -145,8 +145,9 @@ public final class StorageOpener<D extends DurableState> {
             }
             if (found.isEmpty()
                     && record != null
-                    && (record.history() != state.history() || !record.peers().equals(state.peers()))) {
-                record = record.withHistory(state.history()).withPeers(state.peers());
+                    && (record.restoreId() != state.restoreId()
+                            || !record.peers().equals(state.peers()))) {
+                record = record.withRestoreId(state.restoreId()).withPeers(state.peers());
                 files.writeRecord(record.encode());
             }
             if (!state.entries().isEmpty()) {
@@ -173,7 +174,7 @@ public final class StorageOpener<D extends DurableState> {
         List<URI> urls =
                 DataDirRecord.urlsOfOthers(state.members(), state.identity().memberId());
         if (found.database() == PartState.ABSENT) {
-            return DataDirRecord.create(random, 0, Origin.EMPTY, urls).withHistory(state.history());
+            return DataDirRecord.create(random, 0, Origin.EMPTY, urls).withRestoreId(state.restoreId());
         }
         // Reading comes first, so that a damaged database stays as it is.
         ClusterMember self =
@@ -200,7 +201,7 @@ public final class StorageOpener<D extends DurableState> {
                 "files are replaced only for a new generation or a new member");
         List<URI> urls =
                 DataDirRecord.urlsOfOthers(state.members(), state.identity().memberId());
-        DataDirRecord record = setAside(generation, state.history(), urls);
+        DataDirRecord record = setAside(generation, state.restoreId(), urls);
         files.writeLabel(Part.LOG, record.label().encode());
         Findings found = read();
         WriteAheadLog wal = files.openLog(state.identity());
@@ -208,14 +209,15 @@ public final class StorageOpener<D extends DurableState> {
     }
 
     /** Leaves an empty data dir with a new id, and returns its record. */
-    public DataDirRecord setAside(int generation, long history, List<URI> peerUrls) throws IOException, StartException {
+    public DataDirRecord setAside(int generation, long restoreId, List<URI> peerUrls)
+            throws IOException, StartException {
         Findings lost = read();
         FormerFiles former = FormerFiles.of(lost, files);
         if (former == FormerFiles.WITH_DATA) {
             files.deleteSetAside();
         }
         DataDirRecord record =
-                DataDirRecord.create(random, generation, Origin.EMPTY, peerUrls).withHistory(history);
+                DataDirRecord.create(random, generation, Origin.EMPTY, peerUrls).withRestoreId(restoreId);
         Invariant.check(record.id() != lost.id(), "new files get a new id");
         files.writeRecord(record.withStage(Stage.REPLACING, 0).encode());
         files.setAside(former != FormerFiles.EMPTY);
@@ -226,7 +228,7 @@ public final class StorageOpener<D extends DurableState> {
     /** Stores that the files of a restored cluster run under this order of a rescue. Closes them if that fails. */
     public MemberStorage<D> underOrder(MemberStorage<D> storage, long orderedAtMs) throws IOException {
         DataDirRecord record = storage.dataDir().restoredAt(orderedAtMs);
-        if (record.history() == 0 || record.equals(storage.dataDir())) {
+        if (record.restoreId() == 0 || record.equals(storage.dataDir())) {
             return storage;
         }
         try {
@@ -270,11 +272,11 @@ public final class StorageOpener<D extends DurableState> {
                 // Its log may diverge from that of the former cluster, so nobody may take it for the same data dir.
                 long formerId = complete(record).id();
                 record = complete(DataDirRecord.create(random, record.generation(), Origin.RESTORED, List.of())
-                        .withHistory(random.nextLong() | 1)
+                        .withRestoreId(random.nextLong() | 1)
                         .withStage(Stage.LABELLING, formerId));
                 reconciled = ForcedNewCluster.apply(wal, reconciled, record.generation(), members);
             } else if (record.origin() == Origin.RESTORED && record.stage() == Stage.CREATING) {
-                record = record.withHistory(backend.contentHash());
+                record = record.withRestoreId(backend.contentHash());
             }
             record = complete(record);
             return new MemberStorage<>(log.identity(), record, wal, backend, reconciled, initialMembers);
@@ -302,7 +304,7 @@ public final class StorageOpener<D extends DurableState> {
         files.writeRecord(record.encode());
         files.writeLabel(Part.LOG, record.label().encode());
         files.writeLabel(Part.DATABASE, record.label().encode());
-        boolean isOfRestore = record.history() != 0 && record.origin() != Origin.EARLIER;
+        boolean isOfRestore = record.restoreId() != 0 && record.origin() != Origin.EARLIER;
         DataDirRecord completed = record.withStage(Stage.COMPLETE, 0);
         if (isOfRestore && record.restoredAtMs() == 0) { // the survivor of a rescue has stored its order there
             completed = completed.restoredAt(wallTimeMs.getAsLong());
@@ -329,7 +331,7 @@ public final class StorageOpener<D extends DurableState> {
         List<URI> urls = known.isEmpty() ? config.cluster().otherUrls() : DataDirRecord.urlsOfOthers(known, memberId);
         return DataDirRecord.create(
                         random, self == null ? 0 : self.generation(), isRestored ? Origin.RESTORED : origin, urls)
-                .withHistory(isRestored ? backend.contentHash() : found.history())
+                .withRestoreId(isRestored ? backend.contentHash() : found.restoreId())
                 .withStage(Stage.LABELLING, found.id());
     }
 

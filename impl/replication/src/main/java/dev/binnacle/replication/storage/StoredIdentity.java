@@ -52,7 +52,7 @@ final class StoredIdentity {
             founderIds = idsOfFlags();
         }
         var identity = new WalIdentity(ClusterIds.ofCluster(founderIds), memberId);
-        return Optional.of(new InitialState(identity, members, List.of(), found.history()));
+        return Optional.of(new InitialState(identity, members, List.of(), found.restoreId()));
     }
 
     /**

@@ -1,8 +1,12 @@
 package dev.binnacle.replication.fake;
 
+import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
+import dev.binnacle.replication.storage.ClusterIds;
 import dev.binnacle.statemachine.members.ClusterMember;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.LongStream;
 
 /** Members with small ids. Nothing listens on their URLs, or connects to them. */
@@ -30,5 +34,10 @@ public final class Members {
     public static ClusterMember learner(long id) {
         ClusterMember voter = voter(id);
         return new ClusterMember(id, voter.name(), voter.peerUrls(), voter.clientUrls(), true);
+    }
+
+    /** The answer of a running member that has met no other one. */
+    public static ClusterMembers answerOf(long clusterId, List<ClusterMember> members, long restoreId) {
+        return new ClusterMembers(clusterId, members, restoreId, new Sender(2, ClusterIds.ofToken("token"), Map.of()));
     }
 }

@@ -73,8 +73,7 @@ class DisputeSettlementTest {
                         Members.peerUrl(2).toString(),
                         0,
                         Release.CURRENT,
-                        lineage,
-                        true)
+                        lineage)
                 .encode();
     }
 

@@ -21,7 +21,6 @@ import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.statemachine.request.RequestFailure;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -30,13 +29,13 @@ import org.junit.jupiter.api.Test;
 
 /** Member 1 leads, member 2 is connected, and member 3 has lost its data. */
 class HealingLeaderTest {
-    private static final long HISTORY = 77;
+    private static final long RESTORE_ID = 77;
 
     private final BareReplica node = new BareReplica();
     private final List<DataLostException> losses = new ArrayList<>();
     private final PeerAdmission admission = new PeerAdmission(
             new DataDirRecord(
-                    0x11, 0, Origin.EMPTY, HISTORY, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of(), 0),
+                    0x11, 0, Origin.EMPTY, RESTORE_ID, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of(), 0),
             bytes -> {},
             Members.peerUrl(1),
             () -> node.applied().members(),
@@ -57,8 +56,7 @@ class HealingLeaderTest {
         return node.receive(PeerRpcCodec.REPLACE_DATA_DIR, new IdAndFlag(memberId, isKnownToOther));
     }
 
-    /** @param dataDirId 0 for a member of an earlier release */
-    private boolean meet(long memberId, long dataDirId, long history) {
+    private boolean meet(long memberId, long dataDirId, long restoreId) {
         KnownDataDir unknown = new KnownDataDir(0, 0);
         String url = Members.peerUrl(memberId).toString();
         var introduction = new Introduction(
@@ -67,23 +65,20 @@ class HealingLeaderTest {
                 unknown,
                 false,
                 url,
-                history,
+                restoreId,
                 new Release("9.1.0", "1a2b3c4d"),
-                null,
-                false);
+                Lineage.UNKNOWN);
         return healing.dataDirs().admits(memberId, introduction.encode());
     }
 
     @Test
-    void the_history_of_the_cluster_is_told_only_to_those_who_ask_for_it() {
+    void a_member_names_its_cluster_with_the_restore_id_and_the_data_dirs() {
         List<ClusterMember> members = Members.voters(1, 2, 3);
 
         ClusterMembers reply = node.receive(PeerRpcCodec.MEMBERS, true).value();
-        assertThat(reply).isEqualTo(new ClusterMembers(BareReplica.CLUSTER_ID, members, HISTORY, reply.sender()));
+        assertThat(reply).isEqualTo(new ClusterMembers(BareReplica.CLUSTER_ID, members, RESTORE_ID, reply.sender()));
         assertThat(reply.sender().memberId()).isEqualTo(1);
         assertThat(reply.sender().dataDirs()).containsKey(1L);
-        assertThat(node.receive(PeerRpcCodec.MEMBERS, false).value())
-                .isEqualTo(new ClusterMembers(BareReplica.CLUSTER_ID, members));
     }
 
     @Test
@@ -126,7 +121,7 @@ class HealingLeaderTest {
         assertThat(replace(9, true).failure()).isEqualTo(RequestFailure.MEMBER_NOT_FOUND);
         assertThat(replace(4, false).failure()).isEqualTo(RequestFailure.MEMBER_NOT_FOUND);
         assertThat(replace(4, true).isPending()).as("another member has met it").isTrue();
-        assertThat(meet(4, 0x41, HISTORY)).isTrue();
+        assertThat(meet(4, 0x41, RESTORE_ID)).isTrue();
         assertThat(replace(4, false).isPending()).as("this member has met it").isTrue();
     }
 
@@ -144,26 +139,17 @@ class HealingLeaderTest {
     }
 
     @Test
-    void a_replacement_waits_until_all_who_must_apply_it_are_upgraded() {
-        meet(3, 0, HISTORY);
-        assertThat(replace(3, false).isPending()).isTrue();
-
-        meet(2, 0, HISTORY);
-        assertThat(replace(3, false).failure()).isEqualTo(PeerRpcCodec.RELEASE_TOO_OLD);
-    }
-
-    @Test
     void a_member_whose_addition_is_not_applied_yet_gets_a_connection_if_it_is_admitted() {
-        assertThat(meet(2, 0x21, HISTORY)).isTrue();
-        assertThat(meet(8, 0x81, HISTORY + 1)).isFalse();
-        assertThat(meet(9, 0x91, HISTORY)).isTrue();
+        assertThat(meet(2, 0x21, RESTORE_ID)).isTrue();
+        assertThat(meet(8, 0x81, RESTORE_ID + 1)).isFalse();
+        assertThat(meet(9, 0x91, RESTORE_ID)).isTrue();
 
         assertThat(node.transport.addresses).isEqualTo(Map.of(9L, List.of(Members.peerUrl(9))));
     }
 
     @Test
     void a_member_introduces_itself_with_what_it_knows_of_the_other() {
-        meet(2, 0x21, HISTORY);
+        meet(2, 0x21, RESTORE_ID);
 
         assertThat(Introduction.decode(healing.dataDirs().introductionFor(2)))
                 .contains(new Introduction(
@@ -172,21 +158,9 @@ class HealingLeaderTest {
                         new KnownDataDir(0, 0x21),
                         true,
                         "http://127.0.0.1:2380",
-                        HISTORY,
+                        RESTORE_ID,
                         Release.CURRENT,
-                        Lineage.UNKNOWN,
-                        true));
-    }
-
-    @Test
-    void only_an_introduction_with_the_byte_after_its_lineage_offers_checksums_of_lengths() {
-        byte[] own = healing.dataDirs().introductionFor(2);
-        byte[] ofPreviousRelease = Arrays.copyOf(own, own.length - 1);
-
-        assertThat(healing.dataDirs().checksLengths(own)).isTrue();
-        assertThat(healing.dataDirs().checksLengths(ofPreviousRelease)).isFalse();
-        assertThat(healing.dataDirs().readsStamps(ofPreviousRelease)).isTrue();
-        assertThat(healing.dataDirs().checksLengths(new byte[0])).isFalse();
+                        Lineage.UNKNOWN));
     }
 
     @Test
@@ -199,7 +173,7 @@ class HealingLeaderTest {
         healing.dataDirs().onMessageFor(ServerIds.of(1, 1));
 
         assertThat(losses).hasSize(1);
-        assertThat(meet(2, 0x21, HISTORY)).isFalse();
+        assertThat(meet(2, 0x21, RESTORE_ID)).isFalse();
     }
 
     @Test

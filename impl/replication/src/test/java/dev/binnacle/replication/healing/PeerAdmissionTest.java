@@ -123,28 +123,20 @@ class PeerAdmissionTest {
     }
 
     @Test
-    void a_member_of_a_release_without_data_dir_ids_is_admitted_and_can_upgrade() {
-        leader.members.add(published(2));
+    void a_peer_whose_introduction_ends_early_is_refused_with_the_way_to_upgrade() {
+        byte[] whole = former.admission.introductionFor(1, Release.CURRENT, Lineage.UNKNOWN);
 
-        assertThat(leader.admission.admits(2, new byte[0])).isTrue();
-        assertThat(leader.admission.isOfEarlierRelease(2)).isTrue();
-        assertThat(leader.admits(new Side(2, 0x21, 0, Origin.EARLIER))).isTrue();
-        assertThat(leader.admission.isOfEarlierRelease(2)).isFalse();
+        for (int length = 0; length < whole.length; length++) {
+            assertThat(leader.admission.admits(2, Arrays.copyOf(whole, length))).isFalse();
+        }
+        assertThat(leader.admission.refusal()).contains("too old", "Upgrade all members to the previous release first");
     }
 
     @Test
-    void an_introduction_that_ends_before_the_name_of_the_release_is_refused() {
+    void a_later_release_may_append_fields_to_its_introduction() {
         byte[] whole = former.admission.introductionFor(1, Release.CURRENT, Lineage.UNKNOWN);
-        int namesStart = whole.length
-                - 1 // the features
-                - Lineage.UNKNOWN.encode().length
-                - 2
-                - Release.CURRENT.version().length()
-                - Release.CURRENT.commit().length();
 
-        for (int length = 1; length < whole.length; length++) {
-            boolean isOfEarlierRelease = length == namesStart - Long.BYTES || length >= namesStart;
-            assertThat(leader.admission.admits(2, Arrays.copyOf(whole, length))).isEqualTo(isOfEarlierRelease);
-        }
+        assertThat(leader.admission.admits(2, Arrays.copyOf(whole, whole.length + 9)))
+                .isTrue();
     }
 }

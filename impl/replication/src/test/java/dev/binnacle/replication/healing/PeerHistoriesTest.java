@@ -12,7 +12,6 @@ import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.statemachine.members.ClusterMember;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -23,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the {@link PeerAdmission} of member 1 does about restored clusters, generations and earlier releases. */
+/** What the {@link PeerAdmission} of member 1 does about restored clusters and generations. */
 class PeerHistoriesTest {
     private static final Release RELEASE = new Release("1.2.0", "1a2b3c4d");
     private static final KnownDataDir UNKNOWN = new KnownDataDir(0, 0);
@@ -39,15 +38,15 @@ class PeerHistoriesTest {
     private final List<byte[]> written = new ArrayList<>();
     private ClientWrites writes = ClientWrites.NONE;
 
-    private PeerAdmission admission(Origin origin, int generation, long history) {
+    private PeerAdmission admission(Origin origin, int generation, long restoreId) {
         var record = new DataDirRecord(
-                0x11, generation, origin, history, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of(), 0);
+                0x11, generation, origin, restoreId, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of(), 0);
         return new PeerAdmission(record, written::add, Members.peerUrl(1), () -> members, () -> writes, losses::add);
     }
 
     /** Of member 2, which knows member 1 as {@code expected}. */
-    private static byte[] introduction(KnownDataDir expected, long history) {
-        return new Introduction(PEER, false, expected, false, URL, history, RELEASE, null, false).encode();
+    private static byte[] introduction(KnownDataDir expected, long restoreId) {
+        return new Introduction(PEER, false, expected, false, URL, restoreId, RELEASE, Lineage.UNKNOWN).encode();
     }
 
     private List<String> evidence() {
@@ -64,8 +63,8 @@ class PeerHistoriesTest {
         "RESTORED, 77, 77,"
     })
     void a_member_that_is_known_with_another_data_dir_gives_up_unless_that_was_before_a_restore(
-            Origin origin, long history, long historyOfPeer, @Nullable String evidence) {
-        assertThat(admission(origin, 0, history).admits(2, introduction(OTHER, historyOfPeer)))
+            Origin origin, long restoreId, long restoreIdOfPeer, @Nullable String evidence) {
+        assertThat(admission(origin, 0, restoreId).admits(2, introduction(OTHER, restoreIdOfPeer)))
                 .isFalse();
 
         assertThat(evidence()).isEqualTo(Stream.ofNullable(evidence).toList());
@@ -125,9 +124,9 @@ class PeerHistoriesTest {
         "EARLIER, 0, 0, 77,",
         "RESTORED, 0, 66, 77,"
     })
-    void members_of_different_histories_refuse_each_other_and_only_an_unused_one_gives_up(
-            Origin origin, int generation, long history, long historyOfPeer, @Nullable String evidence) {
-        assertThat(admission(origin, generation, history).admits(2, introduction(UNKNOWN, historyOfPeer)))
+    void members_of_different_restores_refuse_each_other_and_only_an_unused_one_gives_up(
+            Origin origin, int generation, long restoreId, long restoreIdOfPeer, @Nullable String evidence) {
+        assertThat(admission(origin, generation, restoreId).admits(2, introduction(UNKNOWN, restoreIdOfPeer)))
                 .isFalse();
 
         assertThat(evidence()).isEqualTo(Stream.ofNullable(evidence).toList());
@@ -172,27 +171,11 @@ class PeerHistoriesTest {
         PeerAdmission admission = admission(Origin.EMPTY, 0, 0);
 
         for (long id : List.of(0x22L, 0x23L)) {
-            byte[] bytes = new Introduction(new KnownDataDir(1, id), true, UNKNOWN, false, URL, 0, RELEASE, null, false)
+            byte[] bytes = new Introduction(
+                            new KnownDataDir(1, id), true, UNKNOWN, false, URL, 0, RELEASE, Lineage.UNKNOWN)
                     .encode();
             assertThat(admission.admits(2, bytes)).isEqualTo(id == 0x22);
         }
-    }
-
-    @Test
-    void a_known_peer_may_go_back_to_a_release_without_ids() {
-        PeerAdmission admission = admission(Origin.EMPTY, 0, 0);
-        admission.admits(2, introduction(UNKNOWN, 0));
-
-        assertThat(admission.admits(2, new byte[0])).isTrue();
-    }
-
-    @ParameterizedTest
-    @CsvSource({"EARLIER, true, true", "EARLIER, false, false", "EMPTY, true, false"})
-    void a_member_that_was_not_met_counts_as_of_an_earlier_release_if_it_has_run_with_these_files(
-            Origin origin, boolean hasStarted, boolean isEarlier) {
-        members.add(hasStarted ? Members.voter(2) : Members.unstarted(2));
-
-        assertThat(admission(origin, 0, 0).isOfEarlierRelease(2)).isEqualTo(isEarlier);
     }
 
     @Test
@@ -208,7 +191,8 @@ class PeerHistoriesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "no url", "ftp://127.0.0.2:2380"})
     void an_invalid_url_in_an_introduction_is_not_used(String url) {
-        assertThat(PeerAdmission.urlsOf(new Introduction(PEER, false, UNKNOWN, false, url, 0, RELEASE, null, false)))
+        assertThat(PeerAdmission.urlsOf(
+                        new Introduction(PEER, false, UNKNOWN, false, url, 0, RELEASE, Lineage.UNKNOWN)))
                 .isEmpty();
     }
 
@@ -216,28 +200,10 @@ class PeerHistoriesTest {
     @CsvSource({"0, 0", "400, 400", "401, 0"})
     void an_introduction_leaves_out_a_url_of_more_than_400_bytes(int length, int sentLength) {
         byte[] bytes =
-                new Introduction(PEER, true, OTHER, false, "u".repeat(length), 77, RELEASE, null, false).encode();
+                new Introduction(PEER, true, OTHER, false, "u".repeat(length), 77, RELEASE, Lineage.UNKNOWN).encode();
 
         assertThat(Introduction.decode(bytes))
-                .contains(new Introduction(PEER, true, OTHER, false, "u".repeat(sentLength), 77, RELEASE, null, false));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"28, 0", "36, 77", "39, 77", "51, 77", "60, 77"})
-    void the_introduction_of_another_release_may_lack_the_history_and_the_release_or_have_more_fields(
-            int length, long history) {
-        byte[] bytes = new Introduction(PEER, false, OTHER, true, "", 77, RELEASE, null, false).encode();
-
-        assertThat(Introduction.decode(Arrays.copyOf(bytes, length)))
                 .contains(new Introduction(
-                        PEER,
-                        false,
-                        OTHER,
-                        true,
-                        "",
-                        history,
-                        length < 50 ? Release.UNKNOWN : RELEASE,
-                        length < 60 ? null : Lineage.UNKNOWN,
-                        false));
+                        PEER, true, OTHER, false, "u".repeat(sentLength), 77, RELEASE, Lineage.UNKNOWN));
     }
 }

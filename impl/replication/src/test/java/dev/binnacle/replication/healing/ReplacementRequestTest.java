@@ -56,7 +56,7 @@ class ReplacementRequestTest {
     private final List<Throwable> failures = new ArrayList<>();
     private DataLostException loss = new DataLostException("the log is gone");
     private @Nullable WalIdentity logIdentity;
-    private long history;
+    private long restoreId;
     private Supplier<String> status = () -> "";
     private Runnable cancel = () -> {};
     private CompletableFuture<Optional<ReplacementRequest.Granted>> result = new CompletableFuture<>();
@@ -65,7 +65,7 @@ class ReplacementRequestTest {
         Worker worker = new Worker(new ManualExecutor(clock), failures::add);
         StartRules.PartState absent = StartRules.PartState.ABSENT;
         var files = new Findings(
-                StartRules.RecordState.IN_USE, absent, absent, null, logIdentity, new Label(5, history), "");
+                StartRules.RecordState.IN_USE, absent, absent, null, logIdentity, new Label(5, restoreId), "");
         PeerClient client = new PeerClient(() -> environment.peerClient, PeerAddresses.SYSTEM, worker);
         var request = new ReplacementRequest(environment.replicaConfig, loss, files, client, worker, clock);
         status = request::status;
@@ -108,11 +108,11 @@ class ReplacementRequestTest {
     }
 
     @Test
-    void the_leader_grants_a_generation_in_the_history_of_its_cluster() {
+    void the_leader_grants_a_generation_with_the_restore_id_of_its_cluster() {
         logIdentity = IDENTITY;
-        history = 77;
+        restoreId = 77;
         run(SECOND);
-        tellMembers(SECOND, new ClusterMembers(9, CLUSTER.members(), 77));
+        tellMembers(SECOND, Members.answerOf(9, CLUSTER.members(), 77));
         SentRequest request = requestTo(SECOND);
 
         request.answer(PeerRpcCodec.REPLACE_DATA_DIR, new NewGeneration(4, CLUSTER));
@@ -180,8 +180,6 @@ class ReplacementRequestTest {
         refuse(SECOND, RequestFailure.NOT_LEADER);
         refuse(SECOND, RequestFailure.MEMBER_NOT_FOUND);
         assertThat(status.get()).endsWith("another process runs as this member");
-        refuse(SECOND, PeerRpcCodec.RELEASE_TOO_OLD);
-        assertThat(status.get()).contains("until all other members run a release");
         refuse(SECOND, RequestFailure.TIMEOUT);
         assertThat(status.get()).isEqualTo(NO_MAJORITY);
         tellMembers(SECOND, new ClusterMembers(9, Members.voters(2, 3)));
@@ -237,7 +235,7 @@ class ReplacementRequestTest {
         loss = new DataLostException("known with another data dir", List.of(THIRD));
         run(SECOND, THIRD);
 
-        tellMembers(SECOND, new ClusterMembers(9, NEVER_RUN, 77));
+        tellMembers(SECOND, Members.answerOf(9, NEVER_RUN, 77));
         requestTo(SECOND).refuse(RequestFailure.MEMBER_NOT_FOUND);
         clock.advanceMs(10_000);
 
@@ -249,9 +247,9 @@ class ReplacementRequestTest {
     void the_word_of_a_witness_does_not_keep_an_empty_member_from_another_restore(long ofWitness, boolean looksAgain) {
         loss = new DataLostException("known with another data dir", List.of(THIRD));
         run(SECOND, THIRD);
-        tellMembers(THIRD, new ClusterMembers(9, CLUSTER.members(), ofWitness));
+        tellMembers(THIRD, Members.answerOf(9, CLUSTER.members(), ofWitness));
 
-        tellMembers(SECOND, new ClusterMembers(9, NEVER_RUN, 77));
+        tellMembers(SECOND, Members.answerOf(9, NEVER_RUN, 77));
         requestTo(SECOND).refuse(RequestFailure.MEMBER_NOT_FOUND);
         clock.settle();
 
@@ -261,7 +259,7 @@ class ReplacementRequestTest {
 
     @Test
     void restored_files_are_not_given_up_for_another_history() {
-        history = 77;
+        restoreId = 77;
         run(SECOND);
 
         tellMembers(SECOND, CLUSTER);

@@ -65,8 +65,9 @@ class BootstrapTest {
         return new Findings(state, StartRules.PartState.ABSENT, database, record, null, new Label(0, 0), "");
     }
 
-    private static DataDirRecord recordOf(Origin origin, long history) {
-        return new DataDirRecord(5, 0, origin, history, DataDirRecord.Stage.CREATING, 0, new TreeMap<>(), List.of(), 0);
+    private static DataDirRecord recordOf(Origin origin, long restoreId) {
+        return new DataDirRecord(
+                5, 0, origin, restoreId, DataDirRecord.Stage.CREATING, 0, new TreeMap<>(), List.of(), 0);
     }
 
     private CompletableFuture<InitialState> start(Settings settings) {
@@ -206,7 +207,7 @@ class BootstrapTest {
         clock.settle();
         assertThat(state).isNotDone();
 
-        requests.get(1).answer(PeerRpcCodec.MEMBERS, new ClusterMembers(clusterIdOfFlags(), founders(), 77));
+        requests.get(1).answer(PeerRpcCodec.MEMBERS, Members.answerOf(clusterIdOfFlags(), founders(), 77));
         clock.settle();
 
         WalIdentity identity =
@@ -221,18 +222,16 @@ class BootstrapTest {
                 .toList();
         CompletableFuture<InitialState> state = start(among(1, 2, 3));
 
-        answer(
-                new ClusterMembers(clusterIdOfFlags(), started, 55),
-                new ClusterMembers(clusterIdOfFlags(), founders(), 77));
+        answer(Members.answerOf(clusterIdOfFlags(), started, 55), Members.answerOf(clusterIdOfFlags(), founders(), 77));
 
-        assertThat(state).isCompletedWithValueMatching(initial -> initial.history() == 77);
+        assertThat(state).isCompletedWithValueMatching(initial -> initial.restoreId() == 77);
     }
 
     @Test
     void a_founder_waits_if_its_flags_describe_another_cluster_than_that_of_its_peers() throws Exception {
         CompletableFuture<InitialState> state = start(among(1, 2, 3));
 
-        answerAll(new ClusterMembers(clusterIdOfFlags() + 1, founders(), 77));
+        answerAll(Members.answerOf(clusterIdOfFlags() + 1, founders(), 77));
 
         assertThat(state).isNotDone();
         assertThat(reasons).last().asString().contains("--initial-cluster-token");
@@ -395,7 +394,7 @@ class BootstrapTest {
     void an_empty_member_that_has_run_before_learns_that_it_has_lost_its_data() throws Exception {
         CompletableFuture<InitialState> state = start(among(1, 2, 3));
 
-        answerAll(new ClusterMembers(9, Members.voters(1, 2, 3)));
+        answerAll(Members.answerOf(9, Members.voters(1, 2, 3), 0));
 
         assertThatThrownBy(() -> state.getNow(null))
                 .cause()
@@ -410,7 +409,7 @@ class BootstrapTest {
         CompletableFuture<InitialState> state = start(among(1, 2, 3).joining());
         SentRequest request = transport.takeRequests().get(1);
 
-        request.answer(PeerRpcCodec.MEMBERS, new ClusterMembers(9, AFTER_ADDING, 77));
+        request.answer(PeerRpcCodec.MEMBERS, Members.answerOf(9, AFTER_ADDING, 77));
         clock.settle();
 
         assertThat(request.timeout()).isEqualTo(Duration.ofSeconds(5));
@@ -422,7 +421,7 @@ class BootstrapTest {
         files = findings(StartRules.RecordState.IN_USE, StartRules.PartState.INTACT, recordOf(Origin.EMPTY, 77));
         CompletableFuture<InitialState> state = start(among(1, 2, 3));
 
-        answerAll(new ClusterMembers(9, Members.voters(1, 2, 3), 77));
+        answerAll(Members.answerOf(9, Members.voters(1, 2, 3), 77));
 
         assertThat(state)
                 .isCompletedWithValueMatching(initial -> initial.identity().clusterId() == 9);

@@ -13,6 +13,7 @@ import dev.binnacle.statemachine.members.MemberCommand;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,32 +37,30 @@ class PeerRpcCodecTest {
     }
 
     @Test
-    void the_flag_after_an_id_may_be_missing() {
+    void a_flag_follows_its_id() {
         assertEncoding(PeerRpcCodec.ID_AND_FLAG, new IdAndFlag(7, true), "000000000000000701");
         assertEncoding(PeerRpcCodec.ID_AND_FLAG, new IdAndFlag(7, false), "000000000000000700");
-        assertThat(decode(PeerRpcCodec.ID_AND_FLAG, "0000000000000007")).isEqualTo(new IdAndFlag(7, false));
     }
 
     @Test
-    void a_request_for_the_members_has_a_body_only_if_it_wants_the_history() {
+    void a_request_for_the_members_has_the_body_that_the_previous_release_expects() {
         assertEncoding(PeerRpcCodec.MEMBERS.request(), true, "01");
-        assertEncoding(PeerRpcCodec.MEMBERS.request(), false, "");
     }
 
     @Test
-    void only_a_restored_cluster_sends_a_history() {
+    void the_restore_id_comes_with_the_sender() {
         assertEncoding(PeerRpcCodec.CLUSTER_MEMBERS, new ClusterMembers(9, List.of()), "0000000000000009");
         assertEncoding(
                 PeerRpcCodec.CLUSTER_MEMBERS,
-                new ClusterMembers(9, List.of(), 5),
-                "0000000000000009ffffffff0000000000000005");
+                new ClusterMembers(9, List.of(), 5, new PeerRpcCodec.Sender(2, 3, Map.of())),
+                "0000000000000009ffffffff0000000000000005" + "0000000000000002000000000000000300000000");
     }
 
     @ParameterizedTest
     @ValueSource(longs = {0, 5})
-    void a_new_generation_arrives_with_all_members(long history) {
+    void a_new_generation_arrives_with_all_members(long restoreId) {
         List<ClusterMember> members = List.of(Members.learner(1), Members.unstarted(2));
-        NewGeneration generation = new NewGeneration(3, new ClusterMembers(9, members, history));
+        NewGeneration generation = new NewGeneration(3, Members.answerOf(9, members, restoreId));
 
         assertThat(NewGeneration.decode(generation.encode())).isEqualTo(generation);
     }

@@ -36,13 +36,11 @@ final class Endings {
             row("found 1.*snapshot; grow; grow;.*run 1; idle 1", "1 outgrown"),
             // If a leader of the others reaches it before it has elected itself, it follows that leader.
             row("found 1.*snapshot; grow; grow;", "1 outgrown").orService(),
-            // The cluster that serves has forgotten the addition of m4, unless a member with the newer log wins the
-            // vote.
+            // The cluster that serves has forgotten the addition of m4, unless a member with the newer log wins.
             row("grow; write; stop; back 00 00 (00 --; run 12|-- --; run 12;)", "4 diverged"),
             row("grow; write; stop; back 00 00 (00 --; run 234|-- --; run 123)", "4 diverged")
                     .orService(),
-            // Of m1 and m2, the one that hears of the larger cluster first stops. The other one may have no leader
-            // then.
+            // Of m1 and m2, the one that hears of the larger cluster first stops. The other may then have no leader.
             row("back 00 00 -- -- --", "12 outgrown")
                     .or("1 outgrown", "2 diverged")
                     .or("1 diverged", "2 outgrown")

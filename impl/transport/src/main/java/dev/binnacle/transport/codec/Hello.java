@@ -9,7 +9,7 @@ import io.netty.buffer.ByteBuf;
  * @param clusterId cluster of the client; 0 if it has none yet
  * @param fromMemberId id of the client; 0 if it has none yet, in which case it may send requests but no messages
  * @param toMemberId id of the intended server; 0 for any member
- * @param introduction what the client tells about data dirs, opaque here; empty from earlier releases
+ * @param introduction what the client tells about data dirs, opaque here
  */
 public record Hello(int version, long clusterId, long fromMemberId, long toMemberId, byte[] introduction) {
     /** Precedes the first frame. Its first byte occurs neither in text nor at the start of a TLS connection. */

@@ -33,9 +33,9 @@ public final class HandshakeCheck {
                 : reply.refusal();
     }
 
-    /** Whether the frames after this handshake have a checksum of their length. Both ends decide alike. */
-    static boolean checksLengths(Hello hello, HelloReply reply, PeerHandler handler) {
-        return handler.checksLengths(hello.introduction()) && handler.checksLengths(reply.introduction());
+    /** Between members that have introduced themselves, later frames have a checksum of their length. */
+    static boolean checksLengths(Hello hello, HelloReply reply) {
+        return hello.introduction().length > 0 && reply.introduction().length > 0;
     }
 
     /** Returns the reason to refuse {@code hello}, or null to accept it. */
@@ -53,7 +53,7 @@ public final class HandshakeCheck {
         }
         if (hello.fromMemberId() != 0
                 && !handler.acceptsMember(hello.fromMemberId())
-                && !handler.hasOtherHistory(hello.fromMemberId(), hello.introduction())) {
+                && !handler.hasDivergedLog(hello.fromMemberId(), hello.introduction())) {
             return HandshakeRefusal.REMOVED;
         }
         return null;

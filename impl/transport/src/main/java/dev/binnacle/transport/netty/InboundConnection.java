@@ -136,7 +136,7 @@ final class InboundConnection extends FrameDecoder {
         }
         setFrameBytesMax(transportContext.config.limits().frameBytesMax());
         send(frameContext, FrameType.HELLO_REPLY, reply::write);
-        if (HandshakeCheck.checksLengths(hello, reply, transportContext.handler)) {
+        if (HandshakeCheck.checksLengths(hello, reply)) {
             encoder.checkLengths();
         }
     }

@@ -58,7 +58,6 @@ final class OutboundConnection extends FrameDecoder {
     private long lastRequestId;
     private boolean isDeciding; // whether to admit the server
     private boolean isReady;
-    private boolean carriesStamps;
     private boolean isClosed;
 
     OutboundConnection(TransportContext transportContext, URI url, Hello hello, Listener listener) {
@@ -74,10 +73,6 @@ final class OutboundConnection extends FrameDecoder {
 
     boolean isReady() {
         return isReady;
-    }
-
-    boolean carriesStamps() {
-        return carriesStamps;
     }
 
     boolean isClosed() {
@@ -210,8 +205,7 @@ final class OutboundConnection extends FrameDecoder {
             close("closed by the other side");
         } else {
             isReady = true;
-            carriesStamps = transportContext.handler.readsStamps(reply.introduction());
-            if (HandshakeCheck.checksLengths(hello, reply, transportContext.handler)) {
+            if (HandshakeCheck.checksLengths(hello, reply)) {
                 encoder.checkLengths();
             }
             setFrameBytesMax(transportContext.config.limits().frameBytesMax());

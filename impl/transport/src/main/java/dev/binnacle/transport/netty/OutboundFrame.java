@@ -26,7 +26,7 @@ interface OutboundFrame {
 
         @Override
         public void encode(OutboundConnection connection, ByteBuf out) {
-            boolean isStamped = stamp.length > 0 && connection.carriesStamps();
+            boolean isStamped = stamp.length > 0;
             int start = connection.encoder.beginFrame(out, isStamped ? FrameType.STAMPED_MESSAGE : FrameType.MESSAGE);
             if (isStamped) {
                 VarintCodec.writeBytes(out, stamp);

@@ -3,7 +3,6 @@ package dev.binnacle.transport.netty;
 import static dev.binnacle.transport.netty.TestPeer.next;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.raft.Message;
 import dev.binnacle.transport.codec.Hello;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -18,7 +17,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A relay adds 16 MiB to the length of the first frame after a handshake. Pings keep data flowing behind it. */
@@ -63,24 +61,6 @@ class DamagedLengthTest {
             out.write(in.readNBytes(handshakeBytes));
             out.writeInt(in.readInt() + (damages ? 16 << 20 : 0));
             return in.transferTo(out);
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"1, " + TestPeer.EARLIER_RELEASE, TestPeer.EARLIER_RELEASE + ", 1"})
-    void a_member_of_an_earlier_release_gets_and_sends_frames_without_that_checksum(long from, long to)
-            throws Exception {
-        try (TestPeer caller = TestPeer.start(from);
-                TestPeer server = TestPeer.start(to)) {
-            Message message = new Message.TimeoutNow(new Message.Header(3, from, to));
-            caller.setPeers(server);
-
-            caller.transport.send(message);
-            var response = caller.transport.request(to, 1, new byte[0], TestPeer.TIMEOUT);
-            next(server.requests).responder().succeed(new byte[] {7});
-
-            assertThat(next(server.messages)).isEqualTo(message);
-            assertThat(response.toCompletableFuture().get()).containsExactly(7);
         }
     }
 }

@@ -30,8 +30,6 @@ import java.util.function.UnaryOperator;
 /** A transport on a free port of the loopback address, with a handler that collects everything it receives. */
 final class TestPeer implements PeerHandler, AutoCloseable {
     static final long CLUSTER = 0xcdf818194e3a8c32L;
-    /** The id of a member that knows no checksums of lengths. */
-    static final long EARLIER_RELEASE = 9;
 
     static final Duration TIMEOUT = Duration.ofSeconds(30);
     static final TransportConfig.Timing SHORT_INTERVALS = new TransportConfig.Timing(1, 20_000, 5, 20, 20, 20_000);
@@ -147,12 +145,5 @@ final class TestPeer implements PeerHandler, AutoCloseable {
         boolean isAdmitted = admitsOthers;
         introductions.add(new String(introduction, StandardCharsets.UTF_8));
         return isAdmitted;
-    }
-
-    @Override
-    public boolean checksLengths(byte[] introduction) {
-        return id != EARLIER_RELEASE
-                && introduction.length > 0
-                && !new String(introduction, StandardCharsets.UTF_8).startsWith(EARLIER_RELEASE + " ");
     }
 }
