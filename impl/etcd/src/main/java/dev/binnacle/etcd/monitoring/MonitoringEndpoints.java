@@ -26,18 +26,23 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The HTTP endpoints for health checks, metrics and the version. */
 public final class MonitoringEndpoints implements HttpService {
-    /** The library gives every counter the suffix _total, which these counters of etcd do not have. */
+    /**
+     * The library gives every counter the suffix _total, which these counters of etcd do not have. A pattern that begins
+     * with plain text is searched much more quickly than one that begins with a group.
+     */
     private static final Pattern COUNTERS_WITHOUT_SUFFIX =
-            Pattern.compile("(# TYPE etcd_(?:server_health|server_learner_promote|network_snapshot_(?:send|receive))"
-                    + "_(?:success|successes|failures) )gauge");
+            Pattern.compile("# TYPE etcd_((?:server_health|server_learner_promote|network_snapshot_(?:send|receive))"
+                    + "_(?:success|successes|failures)) gauge");
 
     private static final Logger LOG = LoggerFactory.getLogger(MonitoringEndpoints.class);
+    private static final int GZIP_BUFFER_BYTES = 16 << 10;
     private static final String JSON = "application/json";
     private static final List<HealthCheck> LIVENESS_CHECKS = List.of(HealthCheck.SERIALIZABLE_READ);
     private static final List<HealthCheck> READINESS_CHECKS = List.of(
@@ -121,11 +126,11 @@ public final class MonitoringEndpoints implements HttpService {
         metrics.scrapeStarted();
         ByteArrayOutputStream text = new ByteArrayOutputStream(256 * 1024);
         ByteArrayOutputStream body = new ByteArrayOutputStream(64 * 1024);
-        try (OutputStream out = isCompressed ? new GZIPOutputStream(body) : body) {
+        try (OutputStream out = isCompressed ? new QuickGzip(body) : body) {
             writer.write(text, registry.scrape());
             out.write(COUNTERS_WITHOUT_SUFFIX
                     .matcher(text.toString(StandardCharsets.UTF_8))
-                    .replaceAll("$1counter")
+                    .replaceAll("# TYPE etcd_$1 counter")
                     .getBytes(StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e); // not possible: the stream is in memory
@@ -137,6 +142,14 @@ public final class MonitoringEndpoints implements HttpService {
         }
         HttpResponse response = HttpResponse.of(200, writer.getContentType(), body.toByteArray());
         return isCompressed ? response.with("content-encoding", "gzip") : response;
+    }
+
+    /** The default level takes several times as long, for a few kilobytes less. */
+    private static final class QuickGzip extends GZIPOutputStream {
+        QuickGzip(OutputStream target) throws IOException {
+            super(target, GZIP_BUFFER_BYTES);
+            def.setLevel(Deflater.BEST_SPEED);
+        }
     }
 
     private String version() {
