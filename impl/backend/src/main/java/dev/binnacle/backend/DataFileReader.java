@@ -1,5 +1,6 @@
 package dev.binnacle.backend;
 
+import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.bolt.BucketSource;
 import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.file.KeyValueCodec;
@@ -186,7 +187,7 @@ public final class DataFileReader implements BucketSource {
 
         @Override
         public void readRecords(TreeDecoder.Target target) throws IOException {
-            try (RecordCursor records = state.records()) {
+            try (RecordCursor records = state.records(Family.RECORDS)) {
                 while (records.next()) {
                     target.addRecord(records.revision(), records.stored());
                 }

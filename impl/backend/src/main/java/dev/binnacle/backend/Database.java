@@ -93,7 +93,8 @@ class Database {
             StoredState stored = FileCheck.atStart(files);
             Revision first = stored.lastRecord().next();
             try (Commit commit = new Commit(files, stored.usedBytes());
-                    RecordCursor incomplete = RangeCursor.records(files, null, Family.HEADS, first, END)) {
+                    RecordCursor incomplete =
+                            RangeCursor.records(files, null, Family.HEADS, first, END, RangeCursor.Use.SCAN)) {
                 boolean hasIncomplete = false;
                 while (incomplete.next()) {
                     commit.remove(incomplete.revision());

@@ -62,7 +62,7 @@ public interface DurableBackend extends StorageBackend, DurableState {
 
     /**
      * Copies all applied log entries as a database file of etcd, as used by its backups. Must be called by the applying
-     * thread; returns immediately. Reads the whole database to find the size of the file before it completes.
+     * thread; returns immediately. Reads all keys to find the size of the file before it completes.
      */
     CompletableFuture<CopyStream> openEtcdDatabase();
 

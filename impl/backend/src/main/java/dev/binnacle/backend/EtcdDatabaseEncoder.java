@@ -1,10 +1,11 @@
 package dev.binnacle.backend;
 
+import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.bolt.BoltWriter;
-import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.Revision;
-import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.storage.EtcdRecordCodec;
+import dev.binnacle.store.storage.RecordHead;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -14,6 +15,7 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * Encodes a state as a database file of etcd. It contains every bucket of a running etcd, including empty ones. It
@@ -22,6 +24,7 @@ import java.util.TreeMap;
 final class EtcdDatabaseEncoder implements EncodedCopy.Encoder {
     private final ReadSnapshot state;
     private final BoltWriter out;
+    private final boolean isMeasuring;
     private final RecordCursor records;
     private final Iterator<Table> tables = Table.REPLICATED.iterator();
     private Iterator<Map.Entry<byte[], byte[]>> entries = Collections.emptyIterator();
@@ -29,20 +32,21 @@ final class EtcdDatabaseEncoder implements EncodedCopy.Encoder {
     private boolean hasRecords = true;
     private boolean isFinished;
 
-    private EtcdDatabaseEncoder(ReadSnapshot state, BoltWriter out) {
+    private EtcdDatabaseEncoder(ReadSnapshot state, BoltWriter out, boolean isMeasuring) {
         this.state = state;
         this.out = out;
-        this.records = state.records();
+        this.isMeasuring = isMeasuring;
+        this.records = state.records(isMeasuring ? Family.HEADS : Family.RECORDS);
     }
 
     EtcdDatabaseEncoder(ReadSnapshot state, BoltWriter.Layout layout, OutputStream target) throws IOException {
-        this(state, new BoltWriter(target, layout));
+        this(state, new BoltWriter(target, layout), false);
     }
 
-    /** Reads the whole state to find the size and the layout of its file. */
+    /** Reads the state, without the values of its records, to find the size and the layout of its file. */
     static BoltWriter.Layout measure(ReadSnapshot state) throws IOException {
         BoltWriter measuring = new BoltWriter();
-        try (EtcdDatabaseEncoder encoder = new EtcdDatabaseEncoder(state, measuring)) {
+        try (EtcdDatabaseEncoder encoder = new EtcdDatabaseEncoder(state, measuring, true)) {
             long stepCount = 0;
             while (encoder.encodeEntry()) {
                 state.checkNotCancelled(stepCount++);
@@ -66,11 +70,7 @@ final class EtcdDatabaseEncoder implements EncodedCopy.Encoder {
     /** Writes the next entry or the end of a bucket; returns false after the last bucket. */
     private boolean encodeEntry() throws IOException {
         if (hasRecords && records.next()) {
-            Revision at = records.revision();
-            MvccKeyValue record = KeyValueCodec.decode(at, records.stored());
-            out.put(
-                    EtcdRecordCodec.revisionKey(at.main(), at.sub(), EtcdRecordCodec.isTombstone(record)),
-                    EtcdRecordCodec.encodeKeyValue(record));
+            encodeRecord();
             return true;
         }
         hasRecords = false;
@@ -87,6 +87,23 @@ final class EtcdDatabaseEncoder implements EncodedCopy.Encoder {
         bucket = table.bucket();
         entries = entriesOf(table).entrySet().iterator();
         return true;
+    }
+
+    private void encodeRecord() throws IOException {
+        if (isMeasuring) {
+            putRecord(records.head(), value -> {});
+        } else {
+            KeyValueSlice record = records.recordInPlace();
+            putRecord(RecordHead.of(record), value -> EtcdRecordCodec.putKeyValue(record, value));
+        }
+    }
+
+    private void putRecord(RecordHead head, Consumer<ByteBuffer> valueWriter) throws IOException {
+        Revision at = records.revision();
+        out.put(
+                EtcdRecordCodec.revisionKey(at.main(), at.sub(), head.isTombstone()),
+                EtcdRecordCodec.keyValueSizeBytes(head),
+                valueWriter);
     }
 
     private Map<byte[], byte[]> entriesOf(Table table) {

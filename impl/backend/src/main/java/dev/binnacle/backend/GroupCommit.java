@@ -196,8 +196,7 @@ final class GroupCommit {
     }
 
     private void doWork() {
-        // The last boundary must be read before the requests: a request found later refers to this boundary or a newer
-        // one.
+        // The last boundary is read before the requests, so a request that is found later refers to it or a newer one.
         EntryBoundary last = writeBuffer.lastBoundary();
         Request<?> request = requests.peek();
         EntryBoundary committed = writeBuffer.committedBoundary();

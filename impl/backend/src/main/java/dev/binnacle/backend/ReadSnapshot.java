@@ -48,13 +48,9 @@ final class ReadSnapshot implements AutoCloseable {
     }
 
     /** Close the cursor before the snapshot. */
-    RecordCursor records() {
-        return RangeCursor.records(
-                files,
-                snapshot,
-                Family.RECORDS,
-                Revision.NONE.next(),
-                state.lastRecord().next());
+    RecordCursor records(Family family) {
+        Revision end = state.lastRecord().next();
+        return RangeCursor.records(files, snapshot, family, Revision.NONE.next(), end, RangeCursor.Use.LONG_SCAN);
     }
 
     /** In the order of {@link TableEntry#databaseKey}. */

@@ -1,13 +1,30 @@
 package dev.binnacle.backend;
 
 import dev.binnacle.backend.RocksFiles.Family;
+import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.Revision;
+import dev.binnacle.store.KeyValueSlice;
+import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.storage.RecordHead;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 
-/** Reads records or their heads in the order of their revisions. Not thread-safe. */
+/**
+ * Reads records or their heads in the order of their revisions. All reads of many neighbouring records use it. It
+ * verifies the checksum of each record that it returns. Not thread-safe.
+ */
 final class RecordCursor implements AutoCloseable {
+    private static final int INITIAL_BYTES = 1 << 10;
+
     private final RocksFiles files;
     private final RangeCursor pairs;
+    private final byte[] key = new byte[Revision.SIZE_BYTES];
     private Revision revision = Revision.NONE;
+
+    /** Receives each record. An array that native code creates costs more than the whole step to the record. */
+    private byte[] current = new byte[INITIAL_BYTES];
+
+    private ByteBuffer currentView = ByteBuffer.wrap(current);
 
     RecordCursor(RocksFiles files, RangeCursor pairs) {
         this.files = files;
@@ -19,7 +36,8 @@ final class RecordCursor implements AutoCloseable {
         if (!pairs.next()) {
             return false;
         }
-        revision = Revision.decode(pairs.key());
+        pairs.readKey(key);
+        revision = Revision.decode(key);
         return true;
     }
 
@@ -27,14 +45,47 @@ final class RecordCursor implements AutoCloseable {
         return revision;
     }
 
-    /** In {@link Family#RECORDS}: the bytes of the record, with their checksum verified. */
+    /** In {@link Family#RECORDS}: the bytes of the record. */
     byte[] stored() {
-        return files.verified(revision, pairs.value());
+        int sizeBytes = readVerified().limit();
+        return Arrays.copyOf(current, sizeBytes);
     }
 
-    /** In {@link Family#HEADS}: the record without its value. */
-    byte[] head() {
-        return pairs.value();
+    /** In {@link Family#RECORDS}. */
+    MvccKeyValue record() {
+        readVerified();
+        return KeyValueCodec.decode(revision, current);
+    }
+
+    /** In {@link Family#RECORDS}: the record, with a value that is valid until the next call of this cursor. */
+    KeyValueSlice recordInPlace() {
+        return KeyValueCodec.decodeInPlace(revision, readVerified());
+    }
+
+    /** In {@link Family#RECORDS}: copies as much of the record as fits, unverified, and returns its whole size. */
+    int copyTo(ByteBuffer target) {
+        return pairs.readValue(target);
+    }
+
+    /** In {@link Family#HEADS}. */
+    RecordHead head() {
+        read();
+        return KeyValueCodec.decodeHead(revision, current);
+    }
+
+    private ByteBuffer readVerified() {
+        int sizeBytes = read();
+        return files.verified(revision, currentView.limit(sizeBytes));
+    }
+
+    private int read() {
+        int sizeBytes = pairs.readValue(current);
+        if (sizeBytes > current.length) {
+            current = new byte[sizeBytes + sizeBytes / 8];
+            currentView = ByteBuffer.wrap(current);
+            pairs.readValue(current);
+        }
+        return sizeBytes;
     }
 
     @Override

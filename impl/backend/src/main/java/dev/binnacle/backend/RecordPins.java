@@ -1,5 +1,6 @@
 package dev.binnacle.backend;
 
+import dev.binnacle.backend.RecordRuns.Wanted;
 import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.store.KeyValueSlice;
@@ -28,8 +29,8 @@ import org.rocksdb.Snapshot;
  * compaction never waits for a slow client. A pin reads the saved state only for records that the backend lacks.
  */
 final class RecordPins {
-    /** Smaller records share their blocks, and are read more quickly together. */
-    private static final int SINGLE_READ_BYTES_MIN = 2 << 10;
+    /** Smaller records leave little garbage, and their look-ups are quicker together than into a buffer. */
+    private static final int LARGE_RECORD_BYTES = 2 << 10;
 
     private final StorageBackend backend;
     private final WriteBuffer writeBuffer;
@@ -81,21 +82,24 @@ final class RecordPins {
         open.forEach(Pin::close);
     }
 
-    /** Reads the records that the database has, without a copy in the heap. It skips those that are not valid. */
+    /** Reads the records that the database has, without a copy in the heap, as far as they fit. */
     private void readInto(ByteBuffer buffer, long[] mains, int[] subs, @Nullable KeyValueSlice[] slices) {
         if (!files.tryAcquire()) {
             return;
         }
         try (ReadOptions options = new ReadOptions().setFillCache(false)) {
-            for (int i = 0; i < slices.length && buffer.remaining() > Revision.SIZE_BYTES; i++) {
-                Revision at = new Revision(mains[i], subs[i]);
-                ByteBuffer key = buffer.slice().put(at.encode()).flip();
-                ByteBuffer stored =
-                        buffer.position(buffer.position() + key.limit()).slice();
-                int sizeBytes = files.db().get(files.family(RocksFiles.Family.RECORDS), options, key, stored);
-                if (sizeBytes > 0 && sizeBytes <= buffer.remaining()) {
-                    slices[i] = KeyValueCodec.decodeIfValid(at, stored);
-                    buffer.position(buffer.position() + sizeBytes);
+            List<Wanted> wanted = new ArrayList<>(mains.length);
+            for (int i = 0; i < mains.length; i++) {
+                wanted.add(new Wanted(new Revision(mains[i], subs[i]), i));
+            }
+            RecordRuns.read(files, wanted, (cursor, index) -> {
+                int sizeBytes = cursor.copyTo(buffer.slice());
+                slices[index] = take(buffer, cursor.revision(), sizeBytes);
+                return sizeBytes;
+            });
+            for (Wanted each : wanted) {
+                if (slices[each.index()] == null && buffer.remaining() > Revision.SIZE_BYTES) {
+                    slices[each.index()] = lookUp(buffer, each.at(), options);
                 }
             }
         } catch (RocksDBException e) {
@@ -103,6 +107,23 @@ final class RecordPins {
         } finally {
             files.release();
         }
+    }
+
+    private @Nullable KeyValueSlice lookUp(ByteBuffer buffer, Revision at, ReadOptions options)
+            throws RocksDBException {
+        ByteBuffer key = buffer.slice().put(at.encode()).flip();
+        ByteBuffer stored = buffer.position(buffer.position() + key.limit()).slice();
+        return take(buffer, at, files.db().get(files.family(RocksFiles.Family.RECORDS), options, key, stored));
+    }
+
+    /** The record that was copied to the position of the buffer; null if there was none, or no room for it. */
+    private @Nullable KeyValueSlice take(ByteBuffer buffer, Revision at, int sizeBytes) {
+        if (sizeBytes <= 0 || sizeBytes > buffer.remaining()) {
+            return null;
+        }
+        ByteBuffer stored = buffer.slice(buffer.position(), sizeBytes);
+        buffer.position(buffer.position() + sizeBytes);
+        return KeyValueCodec.decodeInPlace(at, files.verified(at, stored));
     }
 
     private final class Pin implements PinnedRecords {
@@ -125,11 +146,9 @@ final class RecordPins {
 
         @Override
         public @Nullable KeyValueSlice[] read(long[] mains, int[] subs, ByteBuffer buffer) {
-            boolean areLarge = buffer.isDirect() && buffer.remaining() >= (long) mains.length * SINGLE_READ_BYTES_MIN;
+            boolean areLarge = buffer.isDirect() && buffer.remaining() >= (long) mains.length * LARGE_RECORD_BYTES;
             @Nullable KeyValueSlice[] slices = new KeyValueSlice[mains.length];
-            @Nullable
-            MvccKeyValue[] batch =
-                    areLarge ? new MvccKeyValue[mains.length] : backend.readMany(mains, subs, Long.MAX_VALUE);
+            @Nullable MvccKeyValue[] batch = areLarge ? new MvccKeyValue[mains.length] : backend.readMany(mains, subs);
             if (areLarge) {
                 readInto(buffer, mains, subs, slices);
             }

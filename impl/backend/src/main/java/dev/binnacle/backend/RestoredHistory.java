@@ -1,7 +1,6 @@
 package dev.binnacle.backend;
 
-import dev.binnacle.store.Result;
-import dev.binnacle.store.command.RangeQuery;
+import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.RestoredRevision;
 import dev.binnacle.store.mvcc.StoreConfig;
@@ -46,7 +45,7 @@ public final class RestoredHistory {
         }) {
             add(digest, number);
         }
-        backend.scan(0, Long.MAX_VALUE, (main, sub, record) -> {
+        backend.scanInPlace(0, Long.MAX_VALUE, (main, sub, record) -> {
             if (record.version() > 0 && isCurrent(view, record.key(), main)) {
                 add(digest, main);
                 add(digest, record.key().length);
@@ -71,8 +70,8 @@ public final class RestoredHistory {
     }
 
     private static boolean isCurrent(View view, byte[] key, long revision) {
-        return view.range(RangeQuery.single(key)).result() instanceof Result.Range range
-                && range.kvs().stream().anyMatch(found -> found.modRevision() == revision);
+        MvccKeyValue current = view.indexedAt(key, view.revision());
+        return current != null && current.modRevision() == revision;
     }
 
     private static void add(MessageDigest digest, long number) {

@@ -1,5 +1,7 @@
 package dev.binnacle.backend;
 
+import dev.binnacle.backend.RangeCursor.Use;
+import dev.binnacle.backend.RecordRuns.Wanted;
 import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.bolt.BoltWriter;
 import dev.binnacle.backend.file.AppliedPosition;
@@ -14,6 +16,7 @@ import dev.binnacle.statemachine.storage.ReceivedSnapshot;
 import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import dev.binnacle.store.BackendClosedException;
 import dev.binnacle.store.Invariant;
+import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.PinnedRecords;
 import dev.binnacle.store.storage.RecordHead;
@@ -50,6 +53,9 @@ import org.jspecify.annotations.Nullable;
 public final class RocksBackend implements DurableBackend {
     /** Each needs a thread. */
     private static final int MEASUREMENTS_MAX = 12;
+
+    /** Fewer records are read one by one, which keeps their blocks in the cache. */
+    private static final int BATCH_COUNT_MIN = 16;
 
     private final Semaphore measurements = new Semaphore(MEASUREMENTS_MAX);
     private final BackendConfig config;
@@ -188,36 +194,48 @@ public final class RocksBackend implements DurableBackend {
     }
 
     @Override
-    public @Nullable MvccKeyValue[] readMany(long[] mains, int[] subs, long sizeBytesMax) {
+    public @Nullable MvccKeyValue[] readMany(long[] mains, int[] subs) {
         @Nullable MvccKeyValue[] records = new MvccKeyValue[mains.length];
-        int[] positions = new int[mains.length]; // of the keys in the result
-        List<byte[]> keys = new ArrayList<>(mains.length);
+        if (mains.length >= BATCH_COUNT_MIN) {
+            whileOpen(open -> open.readTogether(mains, subs, records));
+        }
+        for (int i = 0; i < records.length; i++) {
+            if (records[i] == null) {
+                records[i] = read(mains[i], subs[i]); // it tells a missing record from a failed read
+            }
+        }
+        return records;
+    }
+
+    private void readTogether(long[] mains, int[] subs, @Nullable MvccKeyValue[] records) {
+        List<Wanted> wanted = new ArrayList<>(mains.length);
         for (int i = 0; i < mains.length; i++) {
             BufferedWrite.RecordWrite buffered = writeBuffer.find(mains[i], subs[i]);
             if (buffered != null) {
                 records[i] = buffered.record;
             } else {
-                positions[keys.size()] = i;
-                keys.add(new Revision(mains[i], subs[i]).encode());
+                wanted.add(new Wanted(new Revision(mains[i], subs[i]), i));
             }
         }
-        if (keys.isEmpty()) {
-            return records;
+        RecordRuns.read(database.files(), wanted, (cursor, index) -> {
+            MvccKeyValue record = cursor.record();
+            records[index] = record;
+            return record.value().length;
+        });
+        wanted.removeIf(each -> records[each.index()] != null);
+        if (!wanted.isEmpty()) {
+            lookUp(wanted, records);
         }
+    }
+
+    private void lookUp(List<Wanted> wanted, @Nullable MvccKeyValue[] records) {
         RocksFiles files = database.files();
-        if (!files.tryAcquire()) {
-            return successor().readMany(mains, subs, sizeBytesMax);
-        }
-        try {
-            int next = 0;
-            for (byte[] stored : files.getMany(Family.RECORDS, keys, sizeBytesMax)) {
-                int i = positions[next++];
-                Revision at = new Revision(mains[i], subs[i]);
-                records[i] = stored == null ? null : KeyValueCodec.decode(at, files.verified(at, stored));
-            }
-            return records;
-        } finally {
-            files.release();
+        List<byte[]> keys = wanted.stream().map(each -> each.at().encode()).toList();
+        int next = 0;
+        for (byte[] stored : files.getMany(Family.RECORDS, keys, Long.MAX_VALUE)) {
+            Wanted each = wanted.get(next++);
+            records[each.index()] =
+                    stored == null ? null : KeyValueCodec.decode(each.at(), files.verified(each.at(), stored));
         }
     }
 
@@ -244,18 +262,30 @@ public final class RocksBackend implements DurableBackend {
 
     @Override
     public void scan(long fromMain, long throughMain, RecordVisitor visitor) {
-        whileOpen(open -> open.merge(Family.RECORDS, new Revision(fromMain, 0), throughMain, visitor, stored -> {
+        whileOpen(open ->
+                open.merge(Family.RECORDS, Use.SCAN, new Revision(fromMain, 0), throughMain, visitor, stored -> {
+                    Revision at = stored.revision();
+                    return visitor.visit(at.main(), at.sub(), stored.record());
+                }));
+    }
+
+    @Override
+    public void scanInPlace(long fromMain, long throughMain, SliceVisitor visitor) {
+        RecordVisitor ofBuffered = (main, sub, record) -> visitor.visit(main, sub, KeyValueSlice.of(record));
+        Revision from = new Revision(fromMain, 0);
+        whileOpen(open -> open.merge(Family.RECORDS, Use.LONG_SCAN, from, throughMain, ofBuffered, stored -> {
             Revision at = stored.revision();
-            return visitor.visit(at.main(), at.sub(), KeyValueCodec.decode(at, stored.stored()));
+            return visitor.visit(at.main(), at.sub(), stored.recordInPlace());
         }));
     }
 
     @Override
     public void scanKeys(long fromMain, int fromSub, long throughMain, KeyVisitor visitor) {
         RecordVisitor ofBuffered = (main, sub, record) -> visitor.visit(main, sub, RecordHead.of(record));
-        whileOpen(open -> open.merge(Family.HEADS, new Revision(fromMain, fromSub), throughMain, ofBuffered, stored -> {
+        Revision from = new Revision(fromMain, fromSub);
+        whileOpen(open -> open.merge(Family.HEADS, Use.SCAN, from, throughMain, ofBuffered, stored -> {
             Revision at = stored.revision();
-            return visitor.visit(at.main(), at.sub(), KeyValueCodec.decodeHead(at, stored.head()));
+            return visitor.visit(at.main(), at.sub(), stored.head());
         }));
     }
 
@@ -264,6 +294,7 @@ public final class RocksBackend implements DurableBackend {
      */
     private void merge(
             Family family,
+            Use use,
             Revision from,
             long throughMain,
             RecordVisitor ofBuffered,
@@ -275,7 +306,7 @@ public final class RocksBackend implements DurableBackend {
         Revision end = new Revision(throughMain, Integer.MAX_VALUE);
         List<BufferedWrite.RecordWrite> buffered = writeBuffer.records(start, end);
         int next = 0;
-        try (RecordCursor stored = RangeCursor.records(database.files(), null, family, start, end)) {
+        try (RecordCursor stored = RangeCursor.records(database.files(), null, family, start, end, use)) {
             boolean hasStored = stored.next();
             boolean continues = true;
             while (continues && (hasStored || next < buffered.size())) {

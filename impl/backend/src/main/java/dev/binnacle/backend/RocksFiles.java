@@ -154,6 +154,11 @@ final class RocksFiles {
 
     /** The bytes of a record whose checksum is right. */
     byte[] verified(Revision at, byte[] stored) {
+        verified(at, ByteBuffer.wrap(stored));
+        return stored;
+    }
+
+    ByteBuffer verified(Revision at, ByteBuffer stored) {
         if (!KeyValueCodec.isValid(at, stored)) {
             throw damaged("the checksum of the record at revision " + at.main() + " does not match", null);
         }

@@ -82,7 +82,7 @@ class BackendResourcesTest {
             return true;
         });
         assertThat(contentsOf(backend)).isEqualTo(contentsAfter(5));
-        assertThat(backend.readMany(new long[] {1}, new int[1], 1 << 20)).doesNotContainNull();
+        assertThat(backend.readMany(new long[] {1}, new int[1])).doesNotContainNull();
         assertThat(backend.get(Table.META, bytes("at"))).isEqualTo(bytes("5"));
         assertThat(backend.nativeMemoryBytes()).isBetween(1L, commitOnFlush().nativeSizeBytesMax());
 
@@ -331,7 +331,7 @@ class BackendResourcesTest {
 
         assertThatThrownBy(() -> contentsOf(backend)).isInstanceOf(DatabaseDamagedException.class);
         assertThatThrownBy(() -> List.of(
-                        backend.readMany(new long[] {1}, new int[1], 1 << 20),
+                        backend.readMany(new long[] {1}, new int[1]),
                         String.valueOf(backend.get(Table.META, bytes("at")) == null)))
                 .isInstanceOf(DatabaseDamagedException.class);
         assertThatThrownBy(() -> applyEntry(backend, 6))

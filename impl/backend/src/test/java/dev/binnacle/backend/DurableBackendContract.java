@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -210,7 +209,7 @@ public abstract class DurableBackendContract {
         old.close();
 
         assertThat(old.read(3, 0)).isNotNull();
-        assertThat(old.readMany(new long[] {3}, new int[1], Long.MAX_VALUE)).doesNotContainNull();
+        assertThat(old.readMany(new long[] {3}, new int[1])).doesNotContainNull();
         assertThat(old.get(Table.META, bytes("at"))).isNotNull();
         assertThat(BackendFixtures.records(old, 1, 5)).isEqualTo(BackendFixtures.records(leader, 1, 5));
     }
@@ -261,22 +260,12 @@ public abstract class DurableBackendContract {
         long[] mains = LongStream.range(0, 620).map(each -> each * 7 % 620).toArray();
         int[] subs = new int[mains.length];
 
-        assertThat(backend.readMany(mains, subs, Long.MAX_VALUE))
+        assertThat(backend.readMany(mains, subs))
                 .usingRecursiveComparison()
                 .withEqualsForType(Arrays::equals, byte[].class) // the default visits each byte by reflection
                 .isEqualTo(LongStream.of(mains)
                         .mapToObj(main -> backend.read(main, 0))
                         .toArray(MvccKeyValue[]::new));
-    }
-
-    @Test
-    final void reading_together_ends_soon_after_the_limit() {
-        applyThrough(backend, 400);
-        await(backend.flushAsync());
-
-        var records = backend.readMany(LongStream.rangeClosed(1, 400).toArray(), new int[400], 10_000);
-
-        assertThat(Arrays.stream(records).filter(Objects::nonNull)).hasSizeBetween(2, 40);
     }
 
     @Test

@@ -223,7 +223,7 @@ class RocksBackendTest {
             copy.close();
             assertThat(old.get(Table.META, bytes("at"))).isEqualTo(bytes("2"));
             assertThat(old.read(2, 0)).isNotNull();
-            assertThat(old.readMany(new long[] {2}, new int[1], 1 << 20)).doesNotContainNull();
+            assertThat(old.readMany(new long[] {2}, new int[1])).doesNotContainNull();
             assertThat(BackendFixtures.records(old, 2, 2)).hasSize(3);
             try (PinnedRecords pinned = old.pinRecords()) {
                 assertThat(pinned.read(new long[] {2}, new int[1])).doesNotContainNull();

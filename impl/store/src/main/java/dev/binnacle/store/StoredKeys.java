@@ -24,8 +24,8 @@ public interface StoredKeys {
     long heapBytes();
 
     /**
-     * Reads the elements from {@code from} on and before {@code to} into the heap, each on its own and without the
-     * protection of {@link #open}. None of them may have the size 0.
+     * Reads the elements from {@code from} on and before {@code to} into the heap, together and without the protection
+     * of {@link #open}. None of them may have the size 0.
      *
      * @throws CompactedException if a compaction has removed a record
      */

@@ -9,8 +9,9 @@ import java.nio.ByteOrder;
  *
  * <pre>
  * page    id:8 | flags:2 | count:2 | overflow:4 | elements | keys and values
- * meta    magic:4 | version:4 | pageSize:4 | flags:4 | root:8 | sequence:8 | freelist:8 | pages:8 | transaction:8 |
- * fnv1a:8 leaf    isBucket:4 | offset:4 | keySize:4 | valueSize:4
+ * meta    magic:4 | version:4 | pageSize:4 | flags:4 | root:8 | sequence:8 | freelist:8 | pages:8 |
+ *         transaction:8 | fnv1a:8
+ * leaf    isBucket:4 | offset:4 | keySize:4 | valueSize:4
  * branch  offset:4 | keySize:4 | page:8
  * bucket  root:8 | sequence:8, followed by a whole leaf page if root is 0
  * </pre>

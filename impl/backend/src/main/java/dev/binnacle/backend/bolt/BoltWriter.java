@@ -2,6 +2,7 @@ package dev.binnacle.backend.bolt;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.binnacle.store.Invariant;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,8 @@ public final class BoltWriter {
     private static final int METAS = 2;
     /** As in bbolt, a branch page has at least two elements. */
     private static final int ELEMENTS_MIN = 2;
+
+    private static final byte[] ZEROS = new byte[PAGE_SIZE_BYTES];
 
     private final @Nullable OutputStream out;
     private final Layout expected;
@@ -41,7 +45,7 @@ public final class BoltWriter {
     }
 
     /** @param number in a leaf, 1 if the value is a bucket and 0 otherwise; in a branch, the id of the child page */
-    private record Element(byte[] key, byte[] value, long number) {}
+    private record Element(byte[] key, int valueSizeBytes, long number) {}
 
     /** Creates a writer that writes nothing: its {@link #finish} returns the layout. */
     public BoltWriter() {
@@ -80,7 +84,12 @@ public final class BoltWriter {
 
     /** Adds an entry to the current bucket. Keys must not be empty and must ascend in unsigned byte order. */
     public void put(byte[] key, byte[] value) throws IOException {
-        leaves.add(new Element(key, value, 0));
+        put(key, value.length, target -> target.put(value));
+    }
+
+    /** @param valueWriter puts exactly the value into the buffer; a writer that only measures does not call it */
+    public void put(byte[] key, int valueSizeBytes, Consumer<ByteBuffer> valueWriter) throws IOException {
+        leaves.add(new Element(key, valueSizeBytes, 0), valueWriter);
     }
 
     /** Ends the current bucket and names it. Later entries belong to the next bucket. */
@@ -99,7 +108,8 @@ public final class BoltWriter {
     /** Writes the list of buckets. Without it, the file is not valid. */
     public Layout finish() throws IOException {
         for (Map.Entry<String, byte[]> bucket : buckets.entrySet()) {
-            leaves.add(new Element(bucket.getKey().getBytes(UTF_8), bucket.getValue(), 1));
+            byte[] header = bucket.getValue();
+            leaves.add(new Element(bucket.getKey().getBytes(UTF_8), header.length, 1), target -> target.put(header));
         }
         Layout layout = new Layout(endTree(), pageCount);
         if (out != null && !layout.equals(expected)) {
@@ -117,7 +127,7 @@ public final class BoltWriter {
             if (level.above == null) {
                 return last.number;
             }
-            level.above.add(last);
+            level.above.add(last, noValue -> {});
             level = level.above;
         }
     }
@@ -129,6 +139,9 @@ public final class BoltWriter {
         private long sizeBytes = BoltFormat.PAGE_HEADER_BYTES;
         private @Nullable Level above;
 
+        /** The keys and values of the page. Where they begin in it is known only at its end. */
+        private ByteBuffer contents = ByteBuffer.allocate(PAGE_SIZE_BYTES);
+
         Level(short kind) {
             this.kind = kind;
         }
@@ -137,47 +150,59 @@ public final class BoltWriter {
             return elements.isEmpty();
         }
 
-        void add(Element element) throws IOException {
-            long addedBytes = (long) BoltFormat.ELEMENT_BYTES + element.key.length + element.value.length;
+        void add(Element element, Consumer<ByteBuffer> valueWriter) throws IOException {
+            int contentBytes = element.key.length + element.valueSizeBytes;
+            long addedBytes = (long) BoltFormat.ELEMENT_BYTES + contentBytes;
             if (elements.size() >= ELEMENTS_MIN && sizeBytes + addedBytes > PAGE_SIZE_BYTES) {
                 above = above == null ? new Level(BoltFormat.BRANCH) : above;
-                above.add(endPage());
+                above.add(endPage(), noValue -> {});
             }
             elements.add(element);
             sizeBytes += addedBytes;
+            if (out != null) {
+                int end = Math.addExact(contents.position(), contentBytes);
+                if (end > contents.capacity()) {
+                    contents = ByteBuffer.allocate(end + end / 8).put(contents.flip());
+                }
+                valueWriter.accept(contents.put(element.key));
+                Invariant.check(contents.position() == end, "a value has the size that was announced");
+            }
         }
 
         /** Writes the page and returns its element for the level above. */
         private Element endPage() throws IOException {
             int pageSizes = Math.toIntExact((sizeBytes + PAGE_SIZE_BYTES - 1) / PAGE_SIZE_BYTES);
             if (out != null) {
-                out.write(encode(pageSizes));
+                out.write(encodeElements(pageSizes));
+                out.write(contents.array(), 0, contents.position());
+                out.write(ZEROS, 0, (int) ((long) pageSizes * PAGE_SIZE_BYTES - sizeBytes));
+                contents.clear();
             }
-            Element page = new Element(elements.get(0).key, new byte[0], pageCount);
+            Element page = new Element(elements.get(0).key, 0, pageCount);
             pageCount += pageSizes;
             elements.clear();
             sizeBytes = BoltFormat.PAGE_HEADER_BYTES;
             return page;
         }
 
-        private byte[] encode(int pageSizes) {
-            byte[] bytes = new byte[Math.multiplyExact(pageSizes, PAGE_SIZE_BYTES)];
+        /** The part of the page before its keys and values. */
+        private byte[] encodeElements(int pageSizes) {
+            byte[] bytes = new byte[BoltFormat.PAGE_HEADER_BYTES + elements.size() * BoltFormat.ELEMENT_BYTES];
             ByteBuffer page = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
             page.putLong(pageCount)
                     .putShort(kind)
                     .putShort((short) elements.size())
                     .putInt(pageSizes - 1);
-            int dataOffset = BoltFormat.PAGE_HEADER_BYTES + elements.size() * BoltFormat.ELEMENT_BYTES;
+            int dataOffset = bytes.length;
             for (Element element : elements) {
                 int offset = dataOffset - page.position();
                 if (kind == BoltFormat.LEAF) {
                     page.putInt((int) element.number).putInt(offset);
-                    page.putInt(element.key.length).putInt(element.value.length);
+                    page.putInt(element.key.length).putInt(element.valueSizeBytes);
                 } else {
                     page.putInt(offset).putInt(element.key.length).putLong(element.number);
                 }
-                page.put(dataOffset, element.key).put(dataOffset + element.key.length, element.value);
-                dataOffset += element.key.length + element.value.length;
+                dataOffset += element.key.length + element.valueSizeBytes;
             }
             return bytes;
         }

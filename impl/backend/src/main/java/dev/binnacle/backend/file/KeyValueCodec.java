@@ -6,7 +6,6 @@ import dev.binnacle.store.storage.RecordHead;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The bytes of a record, in the database and in snapshots. Big-endian:
@@ -47,51 +46,47 @@ public final class KeyValueCodec {
                 .putInt(record.key().length)
                 .put(record.key())
                 .put(record.value());
-        return stored.putInt(0, checksum(at, stored.array())).array();
+        return stored.putInt(0, checksum(at, stored)).array();
     }
 
     /** Whether the sizes and the checksum are those of a record of this revision. */
     public static boolean isValid(Revision at, byte[] stored) {
-        return stored.length >= KEY_OFFSET
-                && sizeBytes(stored) == stored.length
-                && keyEnd(stored) >= KEY_OFFSET
-                && keyEnd(stored) <= stored.length
-                && ByteBuffer.wrap(stored).getInt(0) == checksum(at, stored);
+        return isValid(at, ByteBuffer.wrap(stored));
     }
 
-    private static int checksum(Revision at, byte[] stored) {
+    /** @param stored has the record from its beginning to its limit. Its position is changed */
+    public static boolean isValid(Revision at, ByteBuffer stored) {
+        int sizeBytes = stored.limit();
+        return sizeBytes >= KEY_OFFSET
+                && stored.getInt(SIZE_OFFSET) == sizeBytes
+                && stored.getInt(KEY_SIZE_OFFSET) >= 0
+                && stored.getInt(KEY_SIZE_OFFSET) <= sizeBytes - KEY_OFFSET
+                && stored.getInt(0) == checksum(at, stored);
+    }
+
+    private static int checksum(Revision at, ByteBuffer stored) {
         CRC32C crc = new CRC32C();
         crc.update(at.encode());
-        crc.update(stored, Integer.BYTES, stored.length - Integer.BYTES);
+        crc.update(stored.position(Integer.BYTES));
         return (int) crc.getValue();
     }
 
+    /** @param stored begins with a valid record */
     public static MvccKeyValue decode(Revision at, byte[] stored) {
-        byte[] value = Arrays.copyOfRange(stored, keyEnd(stored), stored.length);
+        byte[] value = Arrays.copyOfRange(stored, keyEnd(stored), sizeBytes(stored));
         return new MvccKeyValue(key(stored), createRevision(stored), at.main(), version(stored), value, lease(stored));
     }
 
-    /** The record that fills {@code stored}, whose value stays there; null unless it {@linkplain #isValid is valid}. */
-    public static @Nullable KeyValueSlice decodeIfValid(Revision at, ByteBuffer stored) {
-        int sizeBytes = stored.limit();
-        if (sizeBytes < KEY_OFFSET || stored.getInt(SIZE_OFFSET) != sizeBytes) {
-            return null;
-        }
-        CRC32C crc = new CRC32C();
-        crc.update(at.encode());
-        crc.update(stored.slice(Integer.BYTES, sizeBytes - Integer.BYTES));
-        int keySizeBytes = stored.getInt(KEY_SIZE_OFFSET);
-        if (stored.getInt(0) != (int) crc.getValue() || keySizeBytes < 0 || keySizeBytes > sizeBytes - KEY_OFFSET) {
-            return null;
-        }
-        byte[] key = new byte[keySizeBytes];
+    /** The valid record that fills {@code stored}, whose value stays there. */
+    public static KeyValueSlice decodeInPlace(Revision at, ByteBuffer stored) {
+        byte[] key = new byte[stored.getInt(KEY_SIZE_OFFSET)];
         stored.get(KEY_OFFSET, key);
         return new KeyValueSlice(
                 key,
                 stored.getLong(CREATE_REVISION_OFFSET),
                 at.main(),
                 stored.getLong(VERSION_OFFSET),
-                stored.slice(KEY_OFFSET + keySizeBytes, sizeBytes - KEY_OFFSET - keySizeBytes),
+                stored.slice(KEY_OFFSET + key.length, stored.limit() - KEY_OFFSET - key.length),
                 stored.getLong(LEASE_OFFSET));
     }
 
@@ -109,23 +104,23 @@ public final class KeyValueCodec {
     }
 
     public static long createRevision(byte[] head) {
-        return ByteBuffer.wrap(head).getLong(CREATE_REVISION_OFFSET);
+        return BigEndian.longAt(head, CREATE_REVISION_OFFSET);
     }
 
     public static long version(byte[] head) {
-        return ByteBuffer.wrap(head).getLong(VERSION_OFFSET);
+        return BigEndian.longAt(head, VERSION_OFFSET);
     }
 
     public static long lease(byte[] head) {
-        return ByteBuffer.wrap(head).getLong(LEASE_OFFSET);
+        return BigEndian.longAt(head, LEASE_OFFSET);
     }
 
     /** The size of the whole record. */
     public static int sizeBytes(byte[] head) {
-        return ByteBuffer.wrap(head).getInt(SIZE_OFFSET);
+        return BigEndian.intAt(head, SIZE_OFFSET);
     }
 
     private static int keyEnd(byte[] head) {
-        return KEY_OFFSET + ByteBuffer.wrap(head).getInt(KEY_SIZE_OFFSET);
+        return KEY_OFFSET + BigEndian.intAt(head, KEY_SIZE_OFFSET);
     }
 }

@@ -1,6 +1,5 @@
 package dev.binnacle.backend.file;
 
-import java.nio.ByteBuffer;
 
 /** The revision of a record: the main revision of its transaction and its number within the transaction. */
 public record Revision(long main, int sub) implements Comparable<Revision> {
@@ -11,13 +10,15 @@ public record Revision(long main, int sub) implements Comparable<Revision> {
 
     /** Reads the first {@link #SIZE_BYTES} bytes. */
     public static Revision decode(byte[] bytes) {
-        ByteBuffer view = ByteBuffer.wrap(bytes);
-        return new Revision(view.getLong(), view.getInt());
+        return new Revision(BigEndian.longAt(bytes, 0), BigEndian.intAt(bytes, Long.BYTES));
     }
 
     /** As {@code main:8 | sub:4}, big-endian, so that the bytes are ordered as the revisions. */
     public byte[] encode() {
-        return ByteBuffer.allocate(SIZE_BYTES).putLong(main).putInt(sub).array();
+        byte[] bytes = new byte[SIZE_BYTES];
+        BigEndian.putLong(bytes, 0, main);
+        BigEndian.putInt(bytes, Long.BYTES, sub);
+        return bytes;
     }
 
     public Revision next() {

@@ -65,7 +65,8 @@ class StoredBytesTest {
     }
 
     private static boolean isDecoded(byte[] stored) {
-        return KeyValueCodec.decodeIfValid(AT, ByteBuffer.wrap(stored)) != null;
+        return KeyValueCodec.isValid(
+                AT, ByteBuffer.allocateDirect(stored.length).put(stored));
     }
 
     @Test

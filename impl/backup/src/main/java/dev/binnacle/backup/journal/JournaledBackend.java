@@ -8,9 +8,8 @@ import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.storage.EtcdRecordCodec;
-import dev.binnacle.store.storage.PinnedRecords;
+import dev.binnacle.store.storage.ForwardingBackend;
 import dev.binnacle.store.storage.StorageBackend;
-import dev.binnacle.store.storage.StorageBackend.Size;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -27,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Whoever applies entries to the database without this class must first clear {@link Table#BACKUP_JOURNAL}.
  */
-public final class JournaledBackend implements StorageBackend {
+public final class JournaledBackend implements ForwardingBackend {
     /** The key of the index after which the stored changes are complete. Every other key is the index of an entry. */
     private static final byte[] START = {0};
 
@@ -76,6 +75,11 @@ public final class JournaledBackend implements StorageBackend {
         KeySpace keySpace = KeySpace.open(backend, config);
         backend.revision = keySpace.view().revision();
         return keySpace;
+    }
+
+    @Override
+    public StorageBackend delegate() {
+        return database;
     }
 
     @Override
@@ -152,55 +156,5 @@ public final class JournaledBackend implements StorageBackend {
 
     private static byte[] bytesOf(long index) {
         return ByteBuffer.allocate(Long.BYTES).putLong(index).array();
-    }
-
-    @Override
-    public long appliedIndex() {
-        return database.appliedIndex();
-    }
-
-    @Override
-    public long appliedTerm() {
-        return database.appliedTerm();
-    }
-
-    @Override
-    public @Nullable MvccKeyValue read(long main, int sub) {
-        return database.read(main, sub);
-    }
-
-    @Override
-    public @Nullable MvccKeyValue[] readMany(long[] mains, int[] subs, long sizeBytesMax) {
-        return database.readMany(mains, subs, sizeBytesMax);
-    }
-
-    @Override
-    public PinnedRecords pinRecords() {
-        return database.pinRecords();
-    }
-
-    @Override
-    public void scan(long fromMain, long throughMain, RecordVisitor visitor) {
-        database.scan(fromMain, throughMain, visitor);
-    }
-
-    @Override
-    public void scanKeys(long fromMain, int fromSub, long throughMain, KeyVisitor visitor) {
-        database.scanKeys(fromMain, fromSub, throughMain, visitor);
-    }
-
-    @Override
-    public byte @Nullable [] get(Table table, byte[] key) {
-        return database.get(table, key);
-    }
-
-    @Override
-    public void forEach(Table table, EntryVisitor visitor) {
-        database.forEach(table, visitor);
-    }
-
-    @Override
-    public Size size() {
-        return database.size();
     }
 }

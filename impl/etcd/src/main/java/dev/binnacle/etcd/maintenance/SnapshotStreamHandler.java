@@ -198,11 +198,12 @@ final class SnapshotStreamHandler {
                 chunk = hash.digest();
                 isDone = true;
             } else {
-                chunk = copy.bytes().readNBytes((int) Math.min(CHUNK_BYTES, remainingBytes));
-                if (chunk.length == 0) {
+                chunk = new byte[(int) Math.min(CHUNK_BYTES, remainingBytes)];
+                int sizeBytes = copy.bytes().readNBytes(chunk, 0, chunk.length);
+                remainingBytes -= sizeBytes;
+                if (sizeBytes < chunk.length) {
                     throw new IOException("the file ends " + remainingBytes + " bytes early");
                 }
-                remainingBytes -= chunk.length;
                 hash.update(chunk);
             }
             ByteString blob = UnsafeByteOperations.unsafeWrap(chunk); // the array is not modified any more

@@ -7,7 +7,9 @@ import dev.binnacle.statemachine.storage.CopyStream;
 import dev.binnacle.statemachine.storage.LogPosition;
 import dev.binnacle.statemachine.storage.ReceivedSnapshot;
 import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.storage.ForwardingBackend;
 import dev.binnacle.store.storage.MemoryBackend;
+import dev.binnacle.store.storage.StorageBackend;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,7 +19,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The database of the store, in memory. */
-public final class FakeDatabase extends FakeState implements DurableBackend {
+public final class FakeDatabase extends FakeState implements DurableBackend, ForwardingBackend {
     public final MemoryBackend contents;
     public @Nullable Size statedSize;
     public Runnable onScan = () -> {};
@@ -39,8 +41,8 @@ public final class FakeDatabase extends FakeState implements DurableBackend {
     }
 
     @Override
-    public void append(long main, int sub, MvccKeyValue record) {
-        contents.append(main, sub, record);
+    public StorageBackend delegate() {
+        return contents;
     }
 
     @Override
@@ -50,49 +52,9 @@ public final class FakeDatabase extends FakeState implements DurableBackend {
     }
 
     @Override
-    public void put(Table table, byte[] key, byte[] value) {
-        contents.put(table, key, value);
-    }
-
-    @Override
-    public void delete(Table table, byte[] key) {
-        contents.delete(table, key);
-    }
-
-    @Override
-    public void markApplied(long index, long term) {
-        contents.markApplied(index, term);
-    }
-
-    @Override
-    public long appliedIndex() {
-        return contents.appliedIndex();
-    }
-
-    @Override
-    public long appliedTerm() {
-        return contents.appliedTerm();
-    }
-
-    @Override
-    public @Nullable MvccKeyValue read(long main, int sub) {
-        return contents.read(main, sub);
-    }
-
-    @Override
-    public void scan(long fromMain, long throughMain, RecordVisitor visitor) {
+    public void scanInPlace(long fromMain, long throughMain, SliceVisitor visitor) {
         onScan.run();
-        contents.scan(fromMain, throughMain, visitor);
-    }
-
-    @Override
-    public byte @Nullable [] get(Table table, byte[] key) {
-        return contents.get(table, key);
-    }
-
-    @Override
-    public void forEach(Table table, EntryVisitor visitor) {
-        contents.forEach(table, visitor);
+        contents.scanInPlace(fromMain, throughMain, visitor);
     }
 
     @Override

@@ -9,8 +9,9 @@ import dev.binnacle.statemachine.storage.CopyStream;
 import dev.binnacle.statemachine.storage.ReceivedSnapshot;
 import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.storage.ForwardingBackend;
 import dev.binnacle.store.storage.MemoryBackend;
-import dev.binnacle.store.storage.StorageBackend.Size;
+import dev.binnacle.store.storage.StorageBackend;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,10 +24,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
-import org.jspecify.annotations.Nullable;
 
 /** Stands in for the native storage engine: a database in memory that becomes durable late, and can fail. */
-final class SimulatedBackend implements DurableBackend {
+final class SimulatedBackend implements DurableBackend, ForwardingBackend {
     private final SimulatedDatabase database;
     private final MemoryBackend contents;
     private final Surroundings surroundings;
@@ -90,11 +90,6 @@ final class SimulatedBackend implements DurableBackend {
     }
 
     @Override
-    public void remove(long main, int sub) {
-        contents.remove(main, sub);
-    }
-
-    @Override
     public void put(Table table, byte[] key, byte[] value) {
         contents.put(table, key, value);
         tableChanges.add(new TableChange(0, 0, table, key, value));
@@ -143,38 +138,8 @@ final class SimulatedBackend implements DurableBackend {
     // ---- reads
 
     @Override
-    public long appliedIndex() {
-        return contents.appliedIndex();
-    }
-
-    @Override
-    public long appliedTerm() {
-        return contents.appliedTerm();
-    }
-
-    @Override
-    public @Nullable MvccKeyValue read(long main, int sub) {
-        return contents.read(main, sub);
-    }
-
-    @Override
-    public void scan(long fromMain, long throughMain, RecordVisitor visitor) {
-        contents.scan(fromMain, throughMain, visitor);
-    }
-
-    @Override
-    public byte @Nullable [] get(Table table, byte[] key) {
-        return contents.get(table, key);
-    }
-
-    @Override
-    public void forEach(Table table, EntryVisitor visitor) {
-        contents.forEach(table, visitor);
-    }
-
-    @Override
-    public Size size() {
-        return contents.size();
+    public StorageBackend delegate() {
+        return contents;
     }
 
     @Override

@@ -262,7 +262,7 @@ class BackendComparisonProperties {
 
         private static List<String> singleReadsOf(DurableBackend backend, long[] mains, int[] subs) {
             List<String> reads = new ArrayList<>();
-            @Nullable MvccKeyValue[] together = backend.readMany(mains, subs, Long.MAX_VALUE);
+            @Nullable MvccKeyValue[] together = backend.readMany(mains, subs);
             for (int index = 0; index < mains.length; index++) {
                 reads.add(describe(together[index]) + ", " + describe(backend.read(mains[index], subs[index])));
             }

@@ -1,7 +1,9 @@
 package dev.binnacle.store.mvcc;
 
-import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.storage.EtcdRecordCodec;
+import dev.binnacle.store.storage.RecordHead;
+import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
@@ -11,13 +13,19 @@ import org.jspecify.annotations.Nullable;
  * hashed revision would keep, so that the result does not depend on the progress of a compaction.
  */
 final class KeyHash {
+    /** The processor computes the checksum of a long array much more quickly than that of its parts. */
+    private static final int PENDING_BYTES = 16 << 10;
+
     private final CRC32C crc = new CRC32C();
+    private final KeyTree<KeyHistory> tree;
     private final long revision;
     private final long compactRevision;
     private final boolean hasNoLiveKey;
+    private ByteBuffer pending = ByteBuffer.allocate(PENDING_BYTES);
 
-    /** @param tree to determine whether any key exists at {@code revision} */
+    /** @param tree is asked about a record when that is added */
     KeyHash(KeyTree<KeyHistory> tree, long revision, long compactRevision) {
+        this.tree = tree;
         this.revision = revision;
         this.compactRevision = compactRevision;
         boolean[] hasLiveKey = {false};
@@ -31,33 +39,41 @@ final class KeyHash {
         crc.update(bucket, 0, bucket.length);
     }
 
-    /** @param history of the record's key, null if the index does not contain the key */
-    void add(long main, int sub, MvccKeyValue record, @Nullable KeyHistory history) {
-        boolean isTombstone = EtcdRecordCodec.isTombstone(record);
-        if (main > revision || (main == compactRevision && isTombstone)) {
+    void add(long main, int sub, KeyValueSlice record) {
+        RecordHead head = RecordHead.of(record);
+        if (main > revision || (main == compactRevision && head.isTombstone())) {
             return;
         }
         // If no key exists, etcd includes the records that its compaction has kept.
         long keptAt = hasNoLiveKey ? compactRevision : revision;
-        if (main <= compactRevision && (history == null || !isLiveAt(history, keptAt, main, sub))) {
+        if (main <= compactRevision && !isLiveAt(tree.get(record.key()), keptAt, main, sub)) {
             return;
         }
-        byte[] key = EtcdRecordCodec.revisionKey(main, sub, isTombstone);
-        byte[] value = EtcdRecordCodec.encodeKeyValue(record);
-        crc.update(key, 0, key.length);
-        crc.update(value, 0, value.length);
+        int sizeBytesMax = EtcdRecordCodec.REVISION_KEY_BYTES_MAX + EtcdRecordCodec.keyValueSizeBytes(head);
+        if (pending.remaining() < sizeBytesMax) {
+            addPending();
+            pending = pending.capacity() < sizeBytesMax ? ByteBuffer.allocate(sizeBytesMax) : pending;
+        }
+        EtcdRecordCodec.putRevisionKey(main, sub, head.isTombstone(), pending);
+        EtcdRecordCodec.putKeyValue(record, pending);
+    }
+
+    private void addPending() {
+        crc.update(pending.array(), 0, pending.position());
+        pending.clear();
     }
 
     int value() {
+        addPending();
         return (int) crc.getValue();
     }
 
-    private static boolean isLiveAt(KeyHistory history, long at, long main, int sub) {
-        int index = history.indexAt(at);
-        if (index < 0 || history.isDeleteAt(index)) {
-            return false;
-        }
-        KeyHistory.Change change = history.changeAt(index);
-        return change.main() == main && change.sub() == sub;
+    private static boolean isLiveAt(@Nullable KeyHistory history, long at, long main, int sub) {
+        int index = history == null ? -1 : history.indexAt(at);
+        return history != null
+                && index >= 0
+                && !history.isDeleteAt(index)
+                && history.mainOf(index) == main
+                && history.subOf(index) == sub;
     }
 }

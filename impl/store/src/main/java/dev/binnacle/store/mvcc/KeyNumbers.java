@@ -21,8 +21,9 @@ final class KeyNumbers {
     private final ToIntFunction<byte[]> hashFunction;
     private final List<byte[]> keys = new ArrayList<>();
     private final Map<byte[], Integer> overflow = new TreeMap<>(Arrays::compareUnsigned);
-    private long[] slots =
-            new long[INITIAL_CAPACITY]; // the hash in the upper half, the number + 1 in the lower; 0 if empty
+
+    /** The hash in the upper half, the number + 1 in the lower; 0 if empty. */
+    private long[] slots = new long[INITIAL_CAPACITY];
 
     KeyNumbers(ToIntFunction<byte[]> hashFunction) {
         this.hashFunction = hashFunction;

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,22 +37,20 @@ record KeyReader(
     static final byte[] FINISHED_COMPACT = EtcdRecordCodec.text("finishedCompactRev");
     static final long NEVER_COMPACTED = -1;
 
-    private static final @Nullable MvccKeyValue[] NO_BATCH = {};
-    private static final int BATCH_COUNT_MIN = 16;
-    private static final int BATCH_COUNT_MAX = 1024;
-    private static final int BATCH_BYTES_MAX = 4 << 20;
-
     /** What the read of a record costs, in visits of the index. */
     private static final int WORK_PER_RECORD = 32;
 
     private static final int BYTES_PER_WORK = 256;
 
+    /** The further values of a range are cheaper, because they are read together, and its budget limits them. */
+    private static final int COUNTED_READS_MAX = 16;
+
     KeyReader(KeyTree<KeyHistory> tree, StorageBackend backend, long revision, long compactRevision) {
         this(tree, backend, revision, compactRevision, work -> {}, false);
     }
 
-    void countRead(MvccKeyValue record) {
-        meter.accept(WORK_PER_RECORD + record.value().length / BYTES_PER_WORK);
+    void countRead(int sizeBytes) {
+        meter.accept(WORK_PER_RECORD + sizeBytes / BYTES_PER_WORK);
     }
 
     /** The newest compact revision stored in the backend. */
@@ -145,31 +144,35 @@ record KeyReader(
     }
 
     private List<MvccKeyValue> readAll(RecordList keys, long at, ResponseBudget budget) {
+        int countedCount = keys.isKeysOnly() ? 0 : Math.min(keys.size(), COUNTED_READS_MAX);
+        for (int row = 0; row < countedCount; row++) {
+            countRead(keys.messageSizeBytes(row));
+        }
         List<MvccKeyValue> kvs = new ArrayList<>(keys.size());
-        @Nullable MvccKeyValue[] batch = NO_BATCH;
-        int batchStart = 0;
-        for (int i = 0; i < keys.size(); i++) {
-            MvccKeyValue kv = i - batchStart < batch.length ? batch[i - batchStart] : null;
-            if (kv == null) {
-                kv = keys.isKeysOnly() ? keys.read(i) : read(keys.mainAt(i), keys.subAt(i), at);
-            }
-            if (!budget.add(kv)) {
-                return new ArrayList<>();
-            }
-            kvs.add(kv);
-            int next = i + 1;
-            boolean isBatchUsed = next >= batchStart + batch.length;
-            if (isBatchUsed && !keys.isKeysOnly() && keys.size() - next >= BATCH_COUNT_MIN && isSmall(kv)) {
-                batchStart = next;
-                batch = keys.readMany(next, Math.min(keys.size(), next + BATCH_COUNT_MAX), BATCH_BYTES_MAX);
+        while (kvs.size() < keys.size()) {
+            for (MvccKeyValue kv : readBatch(keys, row -> row, kvs.size(), keys.size(), at)) {
+                if (!budget.add(kv)) {
+                    return new ArrayList<>();
+                }
+                kvs.add(kv);
             }
         }
         return kvs;
     }
 
-    /** After a large value more are likely. A batch would gain nothing for them, and hold many outside the heap. */
-    private static boolean isSmall(MvccKeyValue kv) {
-        return kv.value().length <= BATCH_BYTES_MAX / 64;
+    /**
+     * As {@link RecordList#readBatch}. The caller counts its reads before the first, so that a request that is too much
+     * for its thread ends before it has cost anything.
+     */
+    List<MvccKeyValue> readBatch(RecordList keys, IntUnaryOperator rowOfPlace, int from, int to, long at) {
+        meter.accept(0); // the client may have gone
+        @Nullable MvccKeyValue[] batch = keys.readBatch(rowOfPlace, from, to);
+        List<MvccKeyValue> records = new ArrayList<>(batch.length);
+        for (MvccKeyValue record : batch) {
+            int row = rowOfPlace.applyAsInt(from + records.size());
+            records.add(require(record, keys.mainAt(row), keys.subAt(row), at));
+        }
+        return records;
     }
 
     /** The put that is visible at {@code at}; null if the key did not exist then, or if that revision is compacted. */
@@ -223,14 +226,18 @@ record KeyReader(
         };
     }
 
-    /** @param at revision of the read, to distinguish a compacted record from a lost one */
     MvccKeyValue read(long main, int sub, long at) {
-        MvccKeyValue record = backend.read(main, sub);
+        MvccKeyValue record = require(backend.read(main, sub), main, sub, at);
+        countRead(record.value().length);
+        return record;
+    }
+
+    /** @param at revision of the read, to distinguish a compacted record from a lost one */
+    private MvccKeyValue require(@Nullable MvccKeyValue record, long main, int sub, long at) {
         if (record == null) {
             Invariant.check(isCompacted(at), "the backend contains every record in the index", main, sub);
             throw new CompactedException();
         }
-        countRead(record);
         return record;
     }
 }

@@ -1,13 +1,16 @@
 package dev.binnacle.store.mvcc;
 
+import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.RangeQuery.Projection;
 import dev.binnacle.store.command.RangeQuery.RevisionBounds;
 import dev.binnacle.store.command.RangeQuery.Sort;
 import dev.binnacle.store.storage.RecordHead;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Selects the records of a range from the index: it applies the filters, the order and the limit. */
-final class RangeSelection implements KeyTree.Visitor<KeyHistory> {
+final class RangeSelection implements KeyTree.Visitor<KeyHistory>, RowOrder.Values {
     /** A sort with a limit drops the surplus rows when there are at least this many. */
     private static final int SURPLUS_COUNT_MIN = 1024;
 
@@ -17,6 +20,9 @@ final class RangeSelection implements KeyTree.Visitor<KeyHistory> {
     private final long limit;
     private final long rowCountMax;
     private final boolean isInKeyOrder;
+
+    /** The same rows with the sizes of their values, if keys without values are sorted by value. */
+    private final @Nullable RecordList sizedRows;
 
     private RecordList rows;
     private LongColumn ranks = new LongColumn();
@@ -32,7 +38,10 @@ final class RangeSelection implements KeyTree.Visitor<KeyHistory> {
         this.limit = query.limit() > 0 ? query.limit() : Long.MAX_VALUE;
         this.isInKeyOrder = query.sort().equals(Sort.BY_KEY);
         this.rows = new RecordList(keys.backend(), isKeysOnly);
-        int rowBytes = isKeysOnly ? RecordList.KEY_ONLY_ROW_BYTES : RecordList.ROW_BYTES;
+        boolean needsSizes = isKeysOnly && query.sort().target() == Sort.Target.VALUE;
+        this.sizedRows = needsSizes ? new RecordList(keys.backend(), false) : null;
+        int rowBytes = (isKeysOnly ? RecordList.KEY_ONLY_ROW_BYTES : RecordList.ROW_BYTES)
+                + (needsSizes ? RecordList.ROW_BYTES : 0);
         this.rowCountMax = sizeBytesMax / (rowBytes + (isInKeyOrder ? 0 : RowOrder.ROW_BYTES));
     }
 
@@ -65,6 +74,9 @@ final class RangeSelection implements KeyTree.Visitor<KeyHistory> {
                     new RecordHead(key, change.createRevision(), change.main(), change.version(), 0, lease));
         } else {
             rows.addPut(change);
+        }
+        if (sizedRows != null) {
+            sizedRows.addPut(change);
         }
         if (!isInKeyOrder) {
             ranks.add(query.sort().isDescending() ? -rankOf(change) : rankOf(change));
@@ -103,13 +115,27 @@ final class RangeSelection implements KeyTree.Visitor<KeyHistory> {
             return rows;
         }
         int[] order = query.sort().target() == Sort.Target.VALUE
-                ? RowOrder.byValue(ranks, this::valueOf, query.sort().isDescending(), limit)
+                ? RowOrder.byValue(ranks, this, query.sort().isDescending(), limit)
                 : RowOrder.byRank(ranks);
         return rows.select(order, (int) Math.min(limit, order.length));
     }
 
-    private byte[] valueOf(int row) {
-        return keys.read(rows.mainAt(row), rows.subAt(row), at).value();
+    @Override
+    public void expect(int[] order, int from, int to) {
+        for (int place = from; place < to; place++) {
+            keys.countRead(rowsWithValues().messageSizeBytes(order[place]));
+        }
+    }
+
+    @Override
+    public List<byte[]> read(int[] order, int from, int to) {
+        return keys.readBatch(rowsWithValues(), place -> order[place], from, to, at).stream()
+                .map(MvccKeyValue::value)
+                .toList();
+    }
+
+    private RecordList rowsWithValues() {
+        return sizedRows == null ? rows : sizedRows;
     }
 
     boolean isTooLarge() {

@@ -9,8 +9,9 @@ import dev.binnacle.store.storage.RecordHead;
 import dev.binnacle.store.storage.StorageBackend;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,8 @@ final class RecordList implements StoredKeys {
 
     private static final byte[] NO_VALUE = {};
     private static final int OBJECT_BYTES = 128;
+    private static final int BATCH_COUNT_MAX = 4096;
+    private static final int BATCH_BYTES_MAX = 1 << 20;
     private static final long TOMBSTONE_BIT = 1L << 31;
 
     private final StorageBackend backend;
@@ -78,7 +81,7 @@ final class RecordList implements StoredKeys {
             if (keysOnly == null) {
                 selected.addRow(mainAt(row), subAt(row), messageSizeBytes(row));
             } else {
-                selected.addRecord(subAt(row), RecordHead.of(read(row)));
+                selected.addRecord(subAt(row), RecordHead.of(keyAt(keysOnly, row)));
             }
         }
         return selected;
@@ -128,20 +131,58 @@ final class RecordList implements StoredKeys {
 
     @Override
     public List<MvccKeyValue> read(int from, int to) {
-        return IntStream.range(from, to).mapToObj(this::read).toList();
+        List<MvccKeyValue> records = new ArrayList<>(to - from);
+        while (from + records.size() < to) {
+            for (MvccKeyValue record : readBatch(row -> row, from + records.size(), to)) {
+                records.add(require(record));
+            }
+        }
+        return records;
     }
 
-    MvccKeyValue read(int row) {
-        if (keysOnly != null) {
-            return new MvccKeyValue(
-                    keysOnly.keys.get(row),
-                    keysOnly.createRevisions.get(row),
-                    mainAt(row),
-                    keysOnly.versions.get(row),
-                    NO_VALUE,
-                    keysOnly.leases.get(row));
+    /**
+     * Reads the rows of the first places from {@code from} on and before {@code to}: as many as fit into a batch, and at
+     * least one. An element is null if the backend lacks its record.
+     */
+    @Nullable
+    MvccKeyValue[] readBatch(IntUnaryOperator rowOfPlace, int from, int to) {
+        int count = batchCount(rowOfPlace, from, to);
+        KeysOnly columns = keysOnly;
+        if (columns != null) {
+            MvccKeyValue[] keys = new MvccKeyValue[count];
+            Arrays.setAll(keys, i -> keyAt(columns, rowOfPlace.applyAsInt(from + i)));
+            return keys;
         }
-        return require(backend.read(mainAt(row), subAt(row)));
+        long[] batchMains = new long[count];
+        int[] batchSubs = new int[count];
+        for (int i = 0; i < count; i++) {
+            int row = rowOfPlace.applyAsInt(from + i);
+            batchMains[i] = mainAt(row);
+            batchSubs[i] = subAt(row);
+        }
+        return backend.readMany(batchMains, batchSubs);
+    }
+
+    private int batchCount(IntUnaryOperator rowOfPlace, int from, int to) {
+        int countMax = Math.min(to - from, BATCH_COUNT_MAX);
+        long sizeBytes = 0;
+        for (int count = 0; count < countMax; count++) {
+            sizeBytes += messageSizeBytes(rowOfPlace.applyAsInt(from + count));
+            if (count > 0 && sizeBytes > BATCH_BYTES_MAX) {
+                return count;
+            }
+        }
+        return countMax;
+    }
+
+    private MvccKeyValue keyAt(KeysOnly columns, int row) {
+        return new MvccKeyValue(
+                columns.keys.get(row),
+                columns.createRevisions.get(row),
+                mainAt(row),
+                columns.versions.get(row),
+                NO_VALUE,
+                columns.leases.get(row));
     }
 
     private static <T> T require(@Nullable T record) {
@@ -149,15 +190,6 @@ final class RecordList implements StoredKeys {
             throw new CompactedException();
         }
         return record;
-    }
-
-    /** An element is null if its record was not read, as in {@link StorageBackend#readMany}. */
-    @Nullable
-    MvccKeyValue[] readMany(int from, int to, long sizeBytesMax) {
-        long[] batchMains = new long[to - from];
-        int[] batchSubs = new int[to - from];
-        copyPositions(from, batchMains, batchSubs);
-        return backend.readMany(batchMains, batchSubs, sizeBytesMax);
     }
 
     /** Fills the arrays with the rows from {@code from} on that are not absent. */

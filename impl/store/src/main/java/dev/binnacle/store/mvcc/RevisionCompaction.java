@@ -1,5 +1,6 @@
 package dev.binnacle.store.mvcc;
 
+import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.MvccKeyValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,7 +81,7 @@ final class RevisionCompaction {
         KeyHistory history = key.length == 0 ? null : state.tree.get(key);
         if (hash != null) {
             MvccKeyValue record = Objects.requireNonNull(state.backend.read(main, sub), "a visited record exists");
-            hash.add(main, sub, record, history);
+            hash.add(main, sub, KeyValueSlice.of(record));
         }
         // The hash needs the untrimmed history for the last change that the previous compaction has kept.
         boolean precedesLastKept = main == compactRevision

@@ -182,13 +182,9 @@ record StoreView(
     /** Starts again if a compaction has removed records in the meantime. */
     private HashKv hashAt(long at, long compacted) {
         KeyHash hash = new KeyHash(keys.tree(), at, compacted);
-        keys.backend().scan(0, at, (main, sub, record) -> {
-            keys.countRead(record);
-            hash.add(
-                    main,
-                    sub,
-                    record,
-                    record.key().length == 0 ? null : keys.tree().get(record.key()));
+        keys.backend().scanInPlace(0, at, (main, sub, record) -> {
+            keys.countRead(record.value().remaining());
+            hash.add(main, sub, record);
             return true;
         });
         long compactedNow = KeyReader.scheduledCompactRevision(keys.backend());

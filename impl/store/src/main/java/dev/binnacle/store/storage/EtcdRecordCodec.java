@@ -1,8 +1,8 @@
 package dev.binnacle.store.storage;
 
 import dev.binnacle.store.Alarm;
+import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.MvccKeyValue;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -16,6 +16,8 @@ public final class EtcdRecordCodec {
     /** Name of the bucket with the key-value records. Each of the other buckets is a {@link StorageBackend.Table}. */
     public static final String RECORDS = "key";
 
+    public static final int REVISION_KEY_BYTES_MAX = 18;
+
     private static final byte[] EMPTY = {};
     static final int VARINT = 0;
     static final int LENGTH_DELIMITED = 2;
@@ -26,35 +28,71 @@ public final class EtcdRecordCodec {
      * The key of a record: 8 bytes main revision, {@code '_'}, 8 bytes sub revision, and {@code 't'} for a tombstone.
      */
     public static byte[] revisionKey(long main, long sub, boolean isTombstone) {
-        ByteBuffer bytes = ByteBuffer.allocate(isTombstone ? 18 : 17);
-        bytes.putLong(main).put((byte) '_').putLong(sub);
-        if (isTombstone) {
-            bytes.put((byte) 't');
-        }
+        ByteBuffer bytes = ByteBuffer.allocate(REVISION_KEY_BYTES_MAX - (isTombstone ? 0 : 1));
+        putRevisionKey(main, sub, isTombstone, bytes);
         return bytes.array();
+    }
+
+    public static void putRevisionKey(long main, long sub, boolean isTombstone, ByteBuffer target) {
+        target.putLong(main).put((byte) '_').putLong(sub);
+        if (isTombstone) {
+            target.put((byte) 't');
+        }
     }
 
     public static long mainRevision(byte[] revision) {
         return ByteBuffer.wrap(revision).getLong();
     }
 
-    /** Whether the record is a tombstone. A record with an empty key is not: it only raises the store's revision. */
+    /** See {@link RecordHead#isTombstone}. */
     public static boolean isTombstone(MvccKeyValue record) {
-        return record.version() == 0 && record.key().length > 0;
+        return RecordHead.of(record).isTombstone();
     }
 
     /** Encodes {@code mvccpb.KeyValue}; for a tombstone only the key. */
     public static byte[] encodeKeyValue(MvccKeyValue record) {
-        ProtobufMessage message = new ProtobufMessage(record.key().length + record.value().length + 48);
-        message.bytes(1, record.key());
-        if (record.version() != 0) {
-            message.number(2, record.createRevision());
-            message.number(3, record.modRevision());
-            message.number(4, record.version());
-            message.bytes(5, record.value());
-            message.number(6, record.lease());
+        ByteBuffer bytes = ByteBuffer.allocate(keyValueSizeBytes(RecordHead.of(record)));
+        putKeyValue(KeyValueSlice.of(record), bytes);
+        return bytes.array();
+    }
+
+    /** The size of the result of {@link #encodeKeyValue}. */
+    public static int keyValueSizeBytes(RecordHead head) {
+        return (head.version() == 0 ? new RecordHead(head.key(), 0, 0, 0, 0, 0) : head).messageSizeBytes();
+    }
+
+    /** As {@link #encodeKeyValue}, into a buffer that has room for it. */
+    public static void putKeyValue(KeyValueSlice record, ByteBuffer target) {
+        if (record.key().length > 0) {
+            putField(1, LENGTH_DELIMITED, record.key().length, target).put(record.key());
         }
-        return message.toByteArray();
+        if (record.version() != 0) {
+            putNumber(2, record.createRevision(), target);
+            putNumber(3, record.modRevision(), target);
+            putNumber(4, record.version(), target);
+            if (record.value().hasRemaining()) {
+                putField(5, LENGTH_DELIMITED, record.value().remaining(), target)
+                        .put(record.value().duplicate());
+            }
+            putNumber(6, record.lease(), target);
+        }
+    }
+
+    private static void putNumber(int field, long value, ByteBuffer target) {
+        if (value != 0) {
+            putField(field, VARINT, value, target);
+        }
+    }
+
+    /** Writes a tag and a varint, which is the field's value or its length. */
+    private static ByteBuffer putField(int field, int type, long number, ByteBuffer target) {
+        target.put((byte) ((field << 3) | type));
+        long remaining = number;
+        while ((remaining & ~0x7fL) != 0) {
+            target.put((byte) (remaining | 0x80));
+            remaining >>>= 7;
+        }
+        return target.put((byte) remaining);
     }
 
     public static byte[] leaseKey(long leaseId) {
@@ -140,24 +178,18 @@ public final class EtcdRecordCodec {
     }
 
     /** Builds a protobuf message. */
-    static final class ProtobufMessage extends ByteArrayOutputStream {
-        ProtobufMessage(int sizeBytes) {
-            super(sizeBytes);
-        }
+    static final class ProtobufMessage {
+        /** A tag and a varint. */
+        private static final int FIELD_BYTES_MAX = 11;
 
-        /** The lock of the superclass would take a fifth of a compaction, which hashes every record. */
-        private void add(int value) {
-            if (count == buf.length) {
-                buf = Arrays.copyOf(buf, 2 * count + 1);
-            }
-            buf[count++] = (byte) value;
+        private ByteBuffer bytes;
+
+        ProtobufMessage(int sizeBytes) {
+            bytes = ByteBuffer.allocate(sizeBytes);
         }
 
         void number(int field, long value) {
-            if (value != 0) {
-                add((field << 3) | VARINT);
-                varint(value);
-            }
+            putNumber(field, value, withRoomFor(0));
         }
 
         void bytes(int field, byte[] value) {
@@ -168,18 +200,20 @@ public final class EtcdRecordCodec {
 
         /** Adds an embedded message, also if it is empty. */
         void message(int field, byte[] value) {
-            add((field << 3) | LENGTH_DELIMITED);
-            varint(value.length);
-            write(value, 0, value.length);
+            putField(field, LENGTH_DELIMITED, value.length, withRoomFor(value.length))
+                    .put(value);
         }
 
-        private void varint(long value) {
-            long remaining = value;
-            while ((remaining & ~0x7fL) != 0) {
-                add((int) ((remaining & 0x7f) | 0x80));
-                remaining >>>= 7;
+        private ByteBuffer withRoomFor(int contentBytes) {
+            if (bytes.remaining() < FIELD_BYTES_MAX + contentBytes) {
+                bytes = ByteBuffer.allocate(2 * bytes.capacity() + FIELD_BYTES_MAX + contentBytes)
+                        .put(bytes.flip());
             }
-            add((int) remaining);
+            return bytes;
+        }
+
+        byte[] toByteArray() {
+            return Arrays.copyOf(bytes.array(), bytes.position());
         }
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public interface PinnedRecords extends AutoCloseable {
     /**
-     * As {@link StorageBackend#readMany}, but an element is null only if its record is no longer available.
+     * As {@link StorageBackend#readMany}, but it also finds the records that were removed since they were pinned.
      *
      * @param buffer may receive the records from its position on, as far as they fit
      */

@@ -1,5 +1,6 @@
 package dev.binnacle.store.storage;
 
+import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.MvccKeyValue;
 
 /** A record without its value. A tombstone has {@code version} 0. */
@@ -13,6 +14,21 @@ public record RecordHead(
                 record.version(),
                 record.value().length,
                 record.lease());
+    }
+
+    public static RecordHead of(KeyValueSlice record) {
+        return new RecordHead(
+                record.key(),
+                record.createRevision(),
+                record.modRevision(),
+                record.version(),
+                record.value().remaining(),
+                record.lease());
+    }
+
+    /** A record with an empty key is no tombstone: it only raises the store's revision. */
+    public boolean isTombstone() {
+        return version == 0 && key.length > 0;
     }
 
     /** The size of the record as the message {@code mvccpb.KeyValue}, which omits empty fields. */

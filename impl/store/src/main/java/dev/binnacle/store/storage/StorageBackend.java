@@ -43,18 +43,12 @@ public interface StorageBackend {
     MvccKeyValue read(long main, int sub);
 
     /**
-     * Reads the records of (mains[i], subs[i]) together, which may be quicker than one by one. It ends soon after
-     * {@code sizeBytesMax} were read. An element of the result is null if its record was not read, for whatever reason;
-     * {@link #read} then has the answer. Thread-safe.
+     * Reads the records of (mains[i], subs[i]), in any order, which is quicker than one by one. An element of the result
+     * is null if there is no such record. The caller bounds their size, which the index knows. Thread-safe.
      */
-    default @Nullable MvccKeyValue[] readMany(long[] mains, int[] subs, long sizeBytesMax) {
+    default @Nullable MvccKeyValue[] readMany(long[] mains, int[] subs) {
         @Nullable MvccKeyValue[] records = new MvccKeyValue[mains.length];
-        long sizeBytes = 0;
-        for (int i = 0; i < records.length && sizeBytes < sizeBytesMax; i++) {
-            MvccKeyValue record = read(mains[i], subs[i]);
-            records[i] = record;
-            sizeBytes += record == null ? 0 : record.value().length;
-        }
+        Arrays.setAll(records, i -> read(mains[i], subs[i]));
         return records;
     }
 
@@ -68,7 +62,7 @@ public interface StorageBackend {
             copy.append(main, sub, record);
             return true;
         });
-        return (mains, subs, buffer) -> Arrays.stream(copy.readMany(mains, subs, Long.MAX_VALUE))
+        return (mains, subs, buffer) -> Arrays.stream(copy.readMany(mains, subs))
                 .map(record -> record == null ? null : KeyValueSlice.of(record))
                 .toArray(KeyValueSlice[]::new);
     }
@@ -78,6 +72,11 @@ public interface StorageBackend {
      * visitor returns false. Thread-safe.
      */
     void scan(long fromMain, long throughMain, RecordVisitor visitor);
+
+    /** As {@link #scan}, for a long pass that keeps no value: each is valid only until the visitor returns. */
+    default void scanInPlace(long fromMain, long throughMain, SliceVisitor visitor) {
+        scan(fromMain, throughMain, (main, sub, record) -> visitor.visit(main, sub, KeyValueSlice.of(record)));
+    }
 
     /**
      * As {@link #scan}, without the values; used to rebuild the index at the start, and by compactions.
@@ -121,6 +120,12 @@ public interface StorageBackend {
     @FunctionalInterface
     interface RecordVisitor {
         boolean visit(long main, int sub, MvccKeyValue record);
+    }
+
+    /** Receives each record with a value that is only lent; returns whether to continue. */
+    @FunctionalInterface
+    interface SliceVisitor {
+        boolean visit(long main, int sub, KeyValueSlice record);
     }
 
     /** Receives each record without its value; returns whether to continue. */

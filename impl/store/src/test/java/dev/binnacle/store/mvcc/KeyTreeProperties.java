@@ -44,8 +44,8 @@ class KeyTreeProperties {
         List<TreeMap<Integer, Value>> copiedModels = new ArrayList<>();
         int window = 1;
         for (int step = 0; step < 6 * keys; step++) {
-            // The tree alternately grows and shrinks in different ranges, which splits, empties and merges nodes at all
-            // levels.
+            // The tree alternately grows and shrinks in different ranges.
+            // That splits, empties and merges nodes at all levels.
             boolean isShrinking = step / (2 * keys) % 2 == 1;
             window = step % 50 == 0 ? random.nextInt(keys) : window;
             int spread = Math.min(keys, isShrinking ? 200 : keys);

@@ -1,6 +1,7 @@
 package dev.binnacle.store.mvcc;
 
 import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.storage.ForwardingBackend;
 import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.store.storage.StorageBackend;
 import java.util.ArrayList;
@@ -8,47 +9,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A backend in memory that counts how its records are read. */
-final class ObservedBackend implements StorageBackend {
+final class ObservedBackend implements ForwardingBackend {
     final MemoryBackend memory = new MemoryBackend();
     final List<Integer> batchCounts = new ArrayList<>();
     int readCount;
 
-    /** Runs once, before the next scan. */
+    /** Runs once, before the next scan of records with their values. */
     Runnable beforeScan = () -> {};
 
     @Override
-    public void append(long main, int sub, MvccKeyValue record) {
-        memory.append(main, sub, record);
-    }
-
-    @Override
-    public void remove(long main, int sub) {
-        memory.remove(main, sub);
-    }
-
-    @Override
-    public void put(Table table, byte[] key, byte[] value) {
-        memory.put(table, key, value);
-    }
-
-    @Override
-    public void delete(Table table, byte[] key) {
-        memory.delete(table, key);
-    }
-
-    @Override
-    public void markApplied(long index, long term) {
-        memory.markApplied(index, term);
-    }
-
-    @Override
-    public long appliedIndex() {
-        return memory.appliedIndex();
-    }
-
-    @Override
-    public long appliedTerm() {
-        return memory.appliedTerm();
+    public StorageBackend delegate() {
+        return memory;
     }
 
     @Override
@@ -58,31 +29,26 @@ final class ObservedBackend implements StorageBackend {
     }
 
     @Override
-    public @Nullable MvccKeyValue[] readMany(long[] mains, int[] subs, long sizeBytesMax) {
+    public @Nullable MvccKeyValue[] readMany(long[] mains, int[] subs) {
         batchCounts.add(mains.length);
-        return memory.readMany(mains, subs, sizeBytesMax);
+        return memory.readMany(mains, subs);
     }
 
     @Override
     public void scan(long fromMain, long throughMain, RecordVisitor visitor) {
-        Runnable task = beforeScan;
-        beforeScan = () -> {};
-        task.run();
+        runBeforeScan();
         memory.scan(fromMain, throughMain, visitor);
     }
 
     @Override
-    public byte @Nullable [] get(Table table, byte[] key) {
-        return memory.get(table, key);
+    public void scanInPlace(long fromMain, long throughMain, SliceVisitor visitor) {
+        runBeforeScan();
+        memory.scanInPlace(fromMain, throughMain, visitor);
     }
 
-    @Override
-    public void forEach(Table table, EntryVisitor visitor) {
-        memory.forEach(table, visitor);
-    }
-
-    @Override
-    public Size size() {
-        return memory.size();
+    private void runBeforeScan() {
+        Runnable task = beforeScan;
+        beforeScan = () -> {};
+        task.run();
     }
 }

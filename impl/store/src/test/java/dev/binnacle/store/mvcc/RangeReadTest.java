@@ -4,6 +4,7 @@ import static dev.binnacle.store.TestCommands.delete;
 import static dev.binnacle.store.TestCommands.put;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.Result;
@@ -16,6 +17,7 @@ import dev.binnacle.store.command.RangeQuery.Sort;
 import dev.binnacle.store.command.TxnOp;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,25 +56,51 @@ class RangeReadTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"16, 16, []", "17, 1, [16]", "1040, 16, [1024]", "1041, 1, '[1024, 16]'"})
-    void after_its_first_value_a_range_reads_batches_of_16_to_1024(int keyCount, int readCount, String batchCounts) {
+    @CsvSource({"1, [1]", "4096, [4096]", "4097, '[4096, 1]'"})
+    void a_range_reads_batches_of_at_most_4096_records(int keyCount, String batchCounts) {
         putKeys(keyCount);
 
         Result.Range range = (Result.Range) read(0, Projection.FULL);
 
         assertThat(range.kvs()).hasSize(keyCount).allMatch(kv -> Arrays.equals(kv.key(), kv.value()));
         assertThat(backend.batchCounts).hasToString(batchCounts);
-        assertThat(backend.readCount).isEqualTo(readCount);
+        assertThat(backend.readCount).isZero();
     }
 
     @ParameterizedTest
-    @CsvSource({"65536, 17", "65537, 16"})
-    void no_batch_follows_a_large_value(int valueBytes, int batchCount) {
-        apply(put("a", "v".repeat(valueBytes)));
-        putKeys(17);
+    @CsvSource({"300000, '[3, 2]'", "2000000, '[1, 1, 1, 1, 1]'"})
+    void a_batch_has_at_most_a_mebibyte_or_a_single_value(int valueBytes, String batchCounts) {
+        IntStream.range(0, 5).forEach(key -> apply(put("k" + key, "v".repeat(valueBytes))));
 
-        assertThat(keysOf(read(0, Projection.FULL))).hasSize(18);
-        assertThat(backend.batchCounts).containsExactly(batchCount);
+        assertThat(keysOf(read(0, Projection.FULL))).hasSize(5);
+        assertThat(backend.batchCounts).hasToString(batchCounts);
+    }
+
+    @Test
+    void a_sort_of_keys_by_their_values_keeps_its_batches_small() {
+        IntStream.range(0, 5).forEach(key -> apply(put("k" + key, (9 - key) + "v".repeat(400_000))));
+
+        Result sorted = read(0, new Sort(Sort.Target.VALUE, false), RevisionBounds.NONE, Projection.KEYS_ONLY);
+
+        assertThat(keysOf(sorted)).containsExactly("k4", "k3", "k2", "k1", "k0");
+        assertThat(backend.batchCounts).isNotEmpty().allMatch(count -> count <= 2);
+    }
+
+    @Test
+    void a_sort_that_is_too_much_for_its_meter_ends_before_it_reads_a_value() {
+        putKeys(100);
+        int[] work = {0};
+        View metered = store.view().metered(more -> {
+            work[0] += more;
+            if (work[0] > 2_000) {
+                throw new CancellationException();
+            }
+        });
+        var query = new RangeQuery(
+                KeyRange.all(), 0, 0, new Sort(Sort.Target.VALUE, false), RevisionBounds.NONE, Projection.FULL);
+
+        assertThatThrownBy(() -> metered.range(query)).isInstanceOf(CancellationException.class);
+        assertThat(backend.batchCounts).isEmpty();
     }
 
     @Test
@@ -94,7 +122,7 @@ class RangeReadTest {
 
         assertThat(range.hasMore()).isEqualTo(hasMore);
         assertThat(range.count()).isEqualTo(5);
-        assertThat(backend.readCount).isEqualTo(Math.min(limit, 5));
+        assertThat(backend.batchCounts).containsExactly(Math.min(limit, 5));
     }
 
     @Test
@@ -109,13 +137,12 @@ class RangeReadTest {
     }
 
     @Test
-    void no_value_is_read_after_the_one_that_exceeds_the_limit() {
-        putKeys(10);
+    void no_batch_is_read_after_the_one_that_exceeds_the_limit() {
+        IntStream.range(0, 10).forEach(key -> apply(put("k" + key, "v".repeat(300_000))));
         store = KeySpace.open(backend, new StoreConfig(500));
 
         assertThat(read(0, Projection.FULL)).isEqualTo(new Result.Refused(StoreError.RESPONSE_TOO_LARGE));
-        assertThat(backend.readCount).isEqualTo(3);
-        assertThat(backend.batchCounts).isEmpty();
+        assertThat(backend.batchCounts).containsExactly(3);
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
@@ -17,6 +18,19 @@ class RowOrderProperties {
         LongColumn ranks = new LongColumn();
         IntStream.range(0, count).forEach(ranks::add);
         return ranks;
+    }
+
+    /** Values of which {@code batchCount} fit into memory together. */
+    private record Batches(IntFunction<byte[]> valueOfRow, int batchCount) implements RowOrder.Values {
+        @Override
+        public void expect(int[] order, int from, int to) {}
+
+        @Override
+        public List<byte[]> read(int[] order, int from, int to) {
+            return Arrays.stream(order, from, Math.min(to, from + batchCount))
+                    .mapToObj(valueOfRow)
+                    .toList();
+        }
     }
 
     /** Few different bytes, so that values share prefixes, end within each other, and are equal. */
@@ -37,7 +51,9 @@ class RowOrderProperties {
         int countMax = 1 + random.nextInt(200);
         Comparator<Integer> ascending = Comparator.comparing(values::get, Arrays::compareUnsigned);
 
-        int[] order = RowOrder.byValue(ranks(values.size()), values::get, isDescending, countMax);
+        var batches = new Batches(values::get, 1 << random.nextInt(9));
+
+        int[] order = RowOrder.byValue(ranks(values.size()), batches, isDescending, countMax);
 
         assertThat(Arrays.stream(order).boxed().limit(countMax).toList())
                 .isEqualTo(IntStream.range(0, values.size())
@@ -53,10 +69,12 @@ class RowOrderProperties {
 
         int[] order = RowOrder.byValue(
                 ranks(9_000),
-                row -> {
-                    readCount[0]++;
-                    return TestCommands.bytes("x".repeat(100) + (9_999 - row));
-                },
+                new Batches(
+                        row -> {
+                            readCount[0]++;
+                            return TestCommands.bytes("x".repeat(100) + (9_999 - row));
+                        },
+                        100),
                 false,
                 Long.MAX_VALUE);
 

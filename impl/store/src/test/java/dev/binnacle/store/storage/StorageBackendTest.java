@@ -43,15 +43,13 @@ class StorageBackendTest {
     }
 
     @Test
-    void reading_many_records_skips_missing_ones_and_ends_at_its_limit() {
+    void reading_many_records_skips_missing_ones() {
         append(2, 0);
         append(4, 0);
         append(5, 0);
         long[] mains = {2, 3, 4, 5};
 
-        assertThat(Arrays.stream(backend.readMany(mains, new int[4], 20)).map(Objects::nonNull))
-                .containsExactly(true, false, true, false);
-        assertThat(Arrays.stream(backend.readMany(mains, new int[4], 99)).map(Objects::nonNull))
+        assertThat(Arrays.stream(backend.readMany(mains, new int[4])).map(Objects::nonNull))
                 .containsExactly(true, false, true, true);
     }
 
