@@ -25,7 +25,9 @@ final class RangeCursor implements AutoCloseable {
         /** For a range that may be short, or whose reader may stop early. */
         SCAN(0, 0),
 
-        /** For much of the database. Reading each file ahead costs more at the beginning, and then saves system calls. */
+        /**
+         * For much of the database. Reading each file ahead costs more at the beginning, and then saves system calls.
+         */
         LONG_SCAN(128 << 10, 0),
 
         /** For a reader that has another way to its records. The cursor ends where many records were removed. */

@@ -1,6 +1,5 @@
 package dev.binnacle.backend.file;
 
-
 /** The revision of a record: the main revision of its transaction and its number within the transaction. */
 public record Revision(long main, int sub) implements Comparable<Revision> {
     /** Before every record. */

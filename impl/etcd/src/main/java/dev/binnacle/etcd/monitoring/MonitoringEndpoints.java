@@ -34,8 +34,8 @@ import org.slf4j.LoggerFactory;
 /** The HTTP endpoints for health checks, metrics and the version. */
 public final class MonitoringEndpoints implements HttpService {
     /**
-     * The library gives every counter the suffix _total, which these counters of etcd do not have. A pattern that begins
-     * with plain text is searched much more quickly than one that begins with a group.
+     * The library gives every counter the suffix _total, which these counters of etcd do not have. A pattern that
+     * begins with plain text is searched much more quickly than one that begins with a group.
      */
     private static final Pattern COUNTERS_WITHOUT_SUFFIX =
             Pattern.compile("# TYPE etcd_((?:server_health|server_learner_promote|network_snapshot_(?:send|receive))"

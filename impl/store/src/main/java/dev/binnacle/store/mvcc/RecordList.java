@@ -141,8 +141,8 @@ final class RecordList implements StoredKeys {
     }
 
     /**
-     * Reads the rows of the first places from {@code from} on and before {@code to}: as many as fit into a batch, and at
-     * least one. An element is null if the backend lacks its record.
+     * Reads the rows of the first places from {@code from} on and before {@code to}: as many as fit into a batch, and
+     * at least one. An element is null if the backend lacks its record.
      */
     @Nullable
     MvccKeyValue[] readBatch(IntUnaryOperator rowOfPlace, int from, int to) {

@@ -51,8 +51,8 @@ final class RowOrder {
 
     /**
      * The rows by their values, of which only one batch is in memory at a time. A run that fits into a batch is sorted
-     * there. For a longer one, a pass reads its values once, and ranks them by where and how they differ from the one in
-     * its middle. Rows of equal rank are a new run. A long common prefix so costs no further pass.
+     * there. For a longer one, a pass reads its values once, and ranks them by where and how they differ from the one
+     * in its middle. Rows of equal rank are a new run. A long common prefix so costs no further pass.
      *
      * @param ranks has an element for each row, which is overwritten
      * @param countMax only this many rows at the beginning must be in order

@@ -43,8 +43,8 @@ public interface StorageBackend {
     MvccKeyValue read(long main, int sub);
 
     /**
-     * Reads the records of (mains[i], subs[i]), in any order, which is quicker than one by one. An element of the result
-     * is null if there is no such record. The caller bounds their size, which the index knows. Thread-safe.
+     * Reads the records of (mains[i], subs[i]), in any order, which is quicker than one by one. An element of the
+     * result is null if there is no such record. The caller bounds their size, which the index knows. Thread-safe.
      */
     default @Nullable MvccKeyValue[] readMany(long[] mains, int[] subs) {
         @Nullable MvccKeyValue[] records = new MvccKeyValue[mains.length];
