@@ -62,6 +62,28 @@ lower_limit() { # folder of the top group, path of a group, name of its file wit
     done
 }
 
+# Sets given_options to the options that the JVM gets from variables, and from the files of options that they name.
+find_given_options() {
+    given_options=" ${BINNACLE_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}"
+    for option in $given_options; do
+        case $option in
+            @*) file=${option#@} ;;
+            -XX:VMOptionsFile=*) file=${option#*=} ;;
+            *) continue ;;
+        esac
+        if [ -f "$file" ] && [ -r "$file" ]; then given_options="$given_options $(sed 's/#.*//' <"$file")"; fi
+    done
+}
+
+# Sets given_collector to the name of the collector that those options choose, or to nothing. The JVM refuses a second.
+find_given_collector() {
+    find_given_options
+    given_collector=
+    for candidate in Serial Parallel G1 Z Shenandoah Epsilon; do
+        case "$given_options " in *-XX:+Use${candidate}GC[!A-Za-z]*) given_collector=$candidate ;; esac
+    done
+}
+
 # Sets jvm_options for the JDK of java_version. BINNACLE_JAVA_OPTS must follow them, so that it overrides them.
 choose_jvm_options() { # arguments of the member
     # Half of the memory, or of the container's limit, is for the heap; the rest serves the database as page cache.
@@ -81,7 +103,7 @@ choose_jvm_options() { # arguments of the member
     # In a virtual machine, the first use of small pages slows collections and the loading of the index.
     huge_pages=/sys/kernel/mm/transparent_hugepage/enabled
     small_heap=
-    given_options="${BINNACLE_JAVA_OPTS:-} ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-}"
+    find_given_collector
     find_memory_limit /proc/self/cgroup /sys/fs/cgroup /proc/meminfo
     # Older JDKs miss a limit of a group above theirs (JDK-8322420), and any limit since Linux 6.12 (JDK-8347811).
     case ${java_version:-}:$given_options in
@@ -95,30 +117,38 @@ choose_jvm_options() { # arguments of the member
         jvm_options="$jvm_options -XX:+UseTransparentHugePages"
     fi
     case $given_options in
-        *@* | *-Xmx* | *MaxHeapSize=* | *ZGC*) ;;
+        *\ @* | *-Xmx* | *MaxHeapSize=* | *ZGC*) ;;
         # Keeps the heap below 32 GiB on a large machine. A larger one needs longer pointers, and loses the AOT cache.
         *) jvm_options="$jvm_options -XX:+UseCompressedOops" ;;
     esac
-    case ${BINNACLE_JAVA_OPTS:-} in
-        *-XX:+Use*GC*) return ;;
-    esac
-    find_data_dir "$@"
-    # The member leaves this mark. The serial collector needs a tenth less CPU time for a small store, but its full
-    # collections take 0.15 s for each million keys, which comes near the election timeout.
-    if [ -e "$data_dir/member/many-keys" ]; then
-        jvm_options="$jvm_options -XX:+UseG1GC"
-        heap_options='-XX:MaxNewSize=128m -XX:GCTimeRatio=4'
-    else
-        # Requests in progress fit into the survivor spaces.
-        jvm_options="$jvm_options -XX:+UseSerialGC -XX:SurvivorRatio=4"
-        heap_options='-Xms56m -XX:NewSize=30m -XX:MaxHeapFreeRatio=50 -XX:-ShrinkHeapInSteps'
-        heap_options="$heap_options -Dbinnacle.limitHeapGrowth=true"
-    fi
-    # What survives a second collection belongs to the store, and is not copied again.
-    jvm_options="$jvm_options -XX:MaxTenuringThreshold=1"
+    choose_collector "$@"
     # Unless its size is given, the heap follows the size of the store instead of that of the machine.
     case $given_options in
-        *@* | *-Xm[nsx]* | *HeapSize=* | *NewSize=* | *HeapFreeRatio=* | *RAM*) ;;
+        *\ @* | *-Xm[nsx]* | *HeapSize=* | *NewSize=* | *HeapFreeRatio=* | *-XX:M??RAM* | *-XX:InitialRAM*) ;;
         *) jvm_options="$jvm_options ${small_heap:-$heap_options}" ;;
     esac
+}
+
+# Adds a collector to jvm_options unless one is given, and the settings for it. Sets heap_options.
+choose_collector() { # arguments of the member
+    collector=$given_collector heap_options=
+    if [ -z "$collector" ]; then
+        find_data_dir "$@"
+        # The member leaves this mark. The serial collector needs a tenth less CPU time for a small store, but its full
+        # collections take 0.15 s for each million keys, which comes near the election timeout.
+        if [ -e "$data_dir/member/many-keys" ]; then collector=G1; else collector=Serial; fi
+        jvm_options="$jvm_options -XX:+Use${collector}GC"
+    fi
+    case $collector in
+        G1) heap_options='-XX:MaxNewSize=128m -XX:GCTimeRatio=4' ;;
+        Serial)
+            # Requests in progress fit into the survivor spaces.
+            jvm_options="$jvm_options -XX:SurvivorRatio=4"
+            heap_options='-Xms56m -XX:NewSize=30m -XX:MaxHeapFreeRatio=50 -XX:-ShrinkHeapInSteps'
+            heap_options="$heap_options -Dbinnacle.limitHeapGrowth=true"
+            ;;
+        *) return 0 ;;
+    esac
+    # What survives a second collection belongs to the store, and is not copied again.
+    jvm_options="$jvm_options -XX:MaxTenuringThreshold=1"
 }

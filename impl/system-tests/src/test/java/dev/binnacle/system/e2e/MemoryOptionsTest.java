@@ -129,9 +129,40 @@ class MemoryOptionsTest {
                 .toList();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "BINNACLE_JAVA_OPTS, -XX:+UseZGC",
+        "JAVA_TOOL_OPTIONS, -XX:+UseG1GC",
+        "JDK_JAVA_OPTIONS, -Da=b \"-XX:+UseParallelGC\" -Dc=d",
+        "_JAVA_OPTIONS, -XX:+UseShenandoahGC",
+        "JDK_JAVA_OPTIONS, @options",
+        "JAVA_TOOL_OPTIONS, -XX:VMOptionsFile=options"
+    })
+    void the_users_collector_is_not_replaced(String variable, String options) throws IOException {
+        Files.writeString(directory.resolve("options"), "# of the platform\r\n-XX:+UseG1GC\r\n");
+
+        assertThat(collector(Map.of(variable, options), "server")).isEqualTo("none");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-XX:+UseGCOverheadLimit",
+                "-XX:+UseStringDeduplication -XX:+PrintGC",
+                "-XX:+UseDynamicNumberOfGCThreads",
+                "-Downer=ops@example.org -Dzone=PARAMUS"
+            })
+    void other_options_leave_the_collector_and_the_heap_as_they_are(String options) throws IOException {
+        assertThat(options(directory, Map.of("BINNACLE_JAVA_OPTS", options), "server"))
+                .isEqualTo(options(directory, Map.of(), "server"));
+    }
+
     @Test
-    void the_users_collector_is_not_replaced() throws IOException {
-        assertThat(collector(Map.of("BINNACLE_JAVA_OPTS", "-XX:+UseZGC"), "server"))
-                .isEqualTo("none");
+    void a_small_container_gets_its_small_heap_with_any_collector() throws IOException {
+        String script = ". \"$0\"; find_memory_limit() { limit_mib=256; }; choose_jvm_options; echo $jvm_options";
+        ProcessBuilder shell = new ProcessBuilder("/bin/sh", "-euc", script, "" + SCRIPT);
+        shell.environment().put("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC");
+
+        assertThat(shell.start().getInputStream()).asString(StandardCharsets.UTF_8).contains("-Xmx96m");
     }
 }
