@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -40,6 +41,8 @@ final class NeighbourClient {
     private static final int TXN_BYTES_MAX = 500_000;
     private static final long LEASE_SECONDS = 3;
     private static final long PATIENCE_NS = 200_000_000;
+    private static final long QUEUE_ROUND_NS = 150_000_000;
+    private static final int QUEUE_ROUNDS_PER_COMPACTION = 5;
 
     private final NeighbourShape shape;
     private final KeyRequests requests;
@@ -51,6 +54,9 @@ final class NeighbourClient {
     private final AtomicLong writtenCount = new AtomicLong();
     private final AtomicLong grantedCount = new AtomicLong();
     private final List<WatchingStream> streams = new ArrayList<>();
+    private int queueRound;
+    private long compactedRevision;
+    private long confirmationNs;
 
     /** @param isKubernetes whether the store takes only the requests of Kubernetes: no leases, sorting or compaction */
     NeighbourClient(NeighbourShape shape, KeyRequests requests, NeighbourCalls calls, boolean isKubernetes) {
@@ -73,6 +79,9 @@ final class NeighbourClient {
         if (shape.has(NeighbourHabit.RESUMES_WATCHES)) {
             calls.step("update", () -> write(shape.updateCount()));
             calls.step("watch", () -> watch(nextRevision));
+        } else if (shape.has(NeighbourHabit.KEEPS_A_QUEUE)) {
+            calls.step("watch", () -> watch(0));
+            keepQueue();
         } else {
             calls.step("watch", () -> watch(0));
             calls.step("update", () -> write(shape.updateCount()));
@@ -83,21 +92,36 @@ final class NeighbourClient {
         }
         calls.step("receive", () -> calls.awaitSilence(shape.has(NeighbourHabit.PAUSES) ? pauseNs : PATIENCE_NS));
         if (shape.has(NeighbourHabit.COMPACTS) && !isKubernetes) {
-            calls.step(
-                    "compact",
-                    () -> calls.send(
-                            0,
-                            KVGrpc.getCompactMethod(),
-                            CompactionRequest.newBuilder()
-                                    .setRevision(revision.get())
-                                    .build(),
-                            response -> {}));
+            calls.step("compact", this::compact);
         }
         if (!shape.has(NeighbourHabit.LEAVES_AT_ONCE)) {
             calls.step("cancel", () -> {
                 streams.forEach(WatchingStream::cancelWatches);
                 calls.awaitSilence(PATIENCE_NS);
             });
+        }
+    }
+
+    /** In each round the watch takes one response, which has about a quarter of the events of a round. */
+    private void keepQueue() {
+        for (queueRound = 1; queueRound <= shape.updateCount() && calls.hasEndedInTime(); queueRound++) {
+            long startNs = System.nanoTime();
+            calls.step("update", () -> write(shape.keys().count()));
+            calls.step("delete", this::delete);
+            if (queueRound % QUEUE_ROUNDS_PER_COMPACTION == 1) {
+                calls.step("compact", this::compact);
+            }
+            streams.forEach(stream -> stream.call.request(1));
+            calls.step("update", () -> calls.pause(startNs + QUEUE_ROUND_NS - System.nanoTime()));
+        }
+    }
+
+    private void compact() {
+        long newest = revision.get();
+        if (newest > compactedRevision) {
+            compactedRevision = newest;
+            var request = CompactionRequest.newBuilder().setRevision(newest).build();
+            calls.send(0, KVGrpc.getCompactMethod(), request, response -> {});
         }
     }
 
@@ -113,7 +137,7 @@ final class NeighbourClient {
     }
 
     private ByteString key(int number) {
-        String name = (number % shape.keys().count()) + "-";
+        String name = (number % shape.keys().count()) + "-" + queueRound;
         return requests.key(name
                 + "k"
                         .repeat(Math.max(
@@ -207,6 +231,7 @@ final class NeighbourClient {
     }
 
     private void watch(long startRevision) {
+        long startNs = System.nanoTime();
         for (int i = 0; i < shape.watchCount(); i++) {
             if (i < shape.connectionCount()) {
                 streams.add(new WatchingStream(i));
@@ -218,10 +243,27 @@ final class NeighbourClient {
             WatchCreateRequest.Builder create = shape.has(NeighbourHabit.WATCHES_THE_RANGE)
                     ? requests.watch()
                     : WatchCreateRequest.newBuilder().setKey(key(i));
+            if (shape.has(NeighbourHabit.WATCHES_DELETIONS)) {
+                create.addFilters(WatchCreateRequest.FilterType.NOPUT);
+            }
             stream.create(
                     create.setStartRevision(startRevision).setPrevKv(shape.has(NeighbourHabit.WANTS_PREVIOUS_VALUES)));
         }
         streams.forEach(stream -> calls.await(() -> stream.awaitsFewerThan(1)));
+        confirmationNs = System.nanoTime() - startNs;
+    }
+
+    /** Some neighbours stand for two clients, of which one must not suffer from the other. */
+    void addOwnHarmTo(ServiceRecord record) {
+        boolean isLate = confirmationNs >= TimeUnit.SECONDS.toNanos(WellBehavedClient.PATIENCE_SECONDS);
+        if (shape.has(NeighbourHabit.WATCHES_DELETIONS) && isLate) {
+            record.lost("The watches of the neighbour's stream were not confirmed within "
+                    + WellBehavedClient.PATIENCE_SECONDS + " s, so an ordinary watch would have waited behind them.");
+        }
+        if (shape.has(NeighbourHabit.KEEPS_A_QUEUE)
+                && calls.refusalReasons().stream().anyMatch(reason -> reason.contains("database space exceeded"))) {
+            record.lost("Beside a slow watch, the store has refused the puts of a small queue for lack of space.");
+        }
     }
 
     private void read() {
@@ -285,7 +327,7 @@ final class NeighbourClient {
 
         WatchingStream(int connection) {
             call = calls.open(connection, WatchGrpc.getWatchMethod(), this::onResponse, () -> hasEnded = true);
-            if (!shape.has(NeighbourHabit.PAUSES)) {
+            if (!shape.has(NeighbourHabit.PAUSES) && !shape.has(NeighbourHabit.KEEPS_A_QUEUE)) {
                 call.request(Integer.MAX_VALUE);
             }
         }
@@ -296,12 +338,12 @@ final class NeighbourClient {
 
         void create(WatchCreateRequest.Builder request) {
             unconfirmedCount.incrementAndGet();
-            readOneMore();
+            call.request(1);
             call.sendMessage(WatchRequest.newBuilder().setCreateRequest(request).build());
         }
 
         private void onResponse(WatchResponse response) {
-            if (response.getCompactRevision() != 0) {
+            if (response.getCompactRevision() != 0 && !shape.has(NeighbourHabit.KEEPS_A_QUEUE)) {
                 calls.countRefusal("a watch was cancelled by a compaction");
             }
             if (!response.getCreated()) {

@@ -3,11 +3,13 @@ package dev.binnacle.faults.neighbour;
 import static dev.binnacle.faults.neighbour.NeighbourShape.NeighbourHabit.CANCELS_READS;
 import static dev.binnacle.faults.neighbour.NeighbourShape.NeighbourHabit.COMPACTS;
 import static dev.binnacle.faults.neighbour.NeighbourShape.NeighbourHabit.DELETES_ITS_KEYS;
+import static dev.binnacle.faults.neighbour.NeighbourShape.NeighbourHabit.KEEPS_A_QUEUE;
 import static dev.binnacle.faults.neighbour.NeighbourShape.NeighbourHabit.LEAVES_AT_ONCE;
 import static dev.binnacle.faults.neighbour.NeighbourShape.NeighbourHabit.PAUSES;
 import static dev.binnacle.faults.neighbour.NeighbourShape.NeighbourHabit.RESUMES_WATCHES;
 import static dev.binnacle.faults.neighbour.NeighbourShape.NeighbourHabit.SORTS;
 import static dev.binnacle.faults.neighbour.NeighbourShape.NeighbourHabit.WANTS_PREVIOUS_VALUES;
+import static dev.binnacle.faults.neighbour.NeighbourShape.NeighbourHabit.WATCHES_DELETIONS;
 import static dev.binnacle.faults.neighbour.NeighbourShape.NeighbourHabit.WATCHES_THE_RANGE;
 
 import dev.binnacle.faults.neighbour.NeighbourShape.KeyShape;
@@ -40,7 +42,7 @@ final class NeighbourGenerator {
     private NeighbourGenerator(long seed) {
         random = new SplittableRandom(seed);
         Stream.of(NeighbourHabit.values())
-                .filter(habit -> random.nextInt(3) == 0)
+                .filter(habit -> habit.suitsAnyKind() && random.nextInt(3) == 0)
                 .forEach(habits::add);
         keys = smallKeys(between(1, 300), between(1, 5));
         connectionCount = between(1, 12);
@@ -67,6 +69,20 @@ final class NeighbourGenerator {
             case BUSY_WATCHES -> {
                 watch(between(50, 1_000), between(300, 2_000), WATCHES_THE_RANGE);
                 habits.remove(PAUSES);
+            }
+            case SLOW_WATCH -> {
+                // Without the compactions, these keys would fill the index in a container of 256 MiB twice.
+                int keyBytes = between(2_000, 3_500);
+                keys = new KeyShape(900_000 / keyBytes, keyBytes, between(1, 100), 1);
+                watch(1, between(100, 130), KEEPS_A_QUEUE, WATCHES_THE_RANGE);
+                habits.removeAll(List.of(PAUSES, RESUMES_WATCHES));
+            }
+            case RESUMED_FILTERS -> {
+                keys = new KeyShape(between(2_000, 20_000), KEY_BYTES_MIN, between(1, 100), 1);
+                connectionCount = 1;
+                watch(between(200, 400), between(200_000, 300_000), RESUMES_WATCHES, WATCHES_THE_RANGE);
+                habits.addAll(List.of(WATCHES_DELETIONS, COMPACTS));
+                habits.removeAll(List.of(PAUSES, DELETES_ITS_KEYS));
             }
             case LEAKED_WATCHES -> watch(between(20_000, 120_000), 1, LEAVES_AT_ONCE);
             case PAUSED_WATCHES -> {

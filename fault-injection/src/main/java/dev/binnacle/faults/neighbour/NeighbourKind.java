@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 public enum NeighbourKind {
     HOT_KEY,
     BUSY_WATCHES,
+    SLOW_WATCH,
+    RESUMED_FILTERS,
     LEAKED_WATCHES,
     PAUSED_WATCHES,
     WATCHED_DELETE,

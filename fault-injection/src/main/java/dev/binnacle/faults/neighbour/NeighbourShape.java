@@ -40,7 +40,16 @@ record NeighbourShape(
         DELETES_ITS_KEYS,
         COMPACTS,
         /** It closes its connections without cancelling its watches. */
-        LEAVES_AT_ONCE
+        LEAVES_AT_ONCE,
+        /** Its watches drop all puts. */
+        WATCHES_DELETIONS,
+        /** Each update creates new keys and deletes them. It compacts as it goes, and reads its watch too slowly. */
+        KEEPS_A_QUEUE;
+
+        /** The others would take the point out of most kinds. */
+        boolean suitsAnyKind() {
+            return this != WATCHES_DELETIONS && this != KEEPS_A_QUEUE;
+        }
     }
 
     NeighbourShape {
@@ -55,7 +64,8 @@ record NeighbourShape(
     long eventCount() {
         long watchesOfKey =
                 has(NeighbourHabit.WATCHES_THE_RANGE) ? watchCount : (watchCount + keys.count - 1) / keys.count;
-        return watchesOfKey * (updateCount + (has(NeighbourHabit.DELETES_ITS_KEYS) ? keys.count : 0L));
+        long putCount = has(NeighbourHabit.WATCHES_DELETIONS) ? 0 : updateCount;
+        return watchesOfKey * (putCount + (has(NeighbourHabit.DELETES_ITS_KEYS) ? keys.count : 0L));
     }
 
     String describe() {

@@ -53,9 +53,9 @@ public final class NeighbourTrials implements AutoCloseable {
     /** @param stepNsMax after this time, the neighbour goes on to its next step */
     public ValidatorResult run(NeighbourKind kind, long seed, long stepNsMax) {
         boolean isKubernetes = cluster.system().api().isKubernetes();
-        if (isKubernetes && kind == NeighbourKind.EXPIRING_LEASES) {
-            return ValidatorResult.of(
-                    kind.workload(), RunVerdict.NOT_APPLICABLE, "Leases need 'api etcd' in the store file.", 0);
+        if (isKubernetes && (kind == NeighbourKind.EXPIRING_LEASES || kind == NeighbourKind.SLOW_WATCH)) {
+            String summary = "Leases and compactions need 'api etcd' in the store file.";
+            return ValidatorResult.of(kind.workload(), RunVerdict.NOT_APPLICABLE, summary, 0);
         }
         NeighbourShape shape = NeighbourGenerator.generate(kind, seed);
         String member = cluster.members().get(shape.memberNumber() % clients.size());
@@ -76,6 +76,7 @@ public final class NeighbourTrials implements AutoCloseable {
             }
             clock.waitMs(AFTERMATH_MS);
         });
+        neighbour.addOwnHarmTo(record);
         List<String> sentences = new ArrayList<>(
                 List.of("The neighbour used " + member + role + ". " + shape.describe(), neighbour.describeAccepted()));
         sentences.addAll(calls.describe());

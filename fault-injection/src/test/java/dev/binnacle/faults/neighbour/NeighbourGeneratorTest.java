@@ -37,6 +37,8 @@ class NeighbourGeneratorTest {
     @Test
     void the_bounds_leave_each_kind_what_it_is_about() {
         assertThat(shapes(NeighbourKind.LEAKED_WATCHES)).allMatch(shape -> shape.watchCount() >= 20_000);
+        assertThat(shapes(NeighbourKind.RESUMED_FILTERS)).allMatch(shape -> shape.watchCount() >= 200);
+        assertThat(shapes(NeighbourKind.SLOW_WATCH)).allMatch(shape -> shape.watchCount() == 1);
         assertThat(shapes(NeighbourKind.PAUSED_WATCHES)).allMatch(shape -> shape.watchCount() >= 10);
         assertThat(shapes(NeighbourKind.PAUSED_READS)).allMatch(shape -> shape.readCount() >= 45);
         assertThat(shapes(NeighbourKind.ABANDONED_READS)).allMatch(shape -> shape.readCount() >= 20);
