@@ -9,6 +9,7 @@ import dev.binnacle.etcd.http.LimitedHttpService;
 import dev.binnacle.etcd.http.SharedPortNegotiator;
 import dev.binnacle.etcd.http.SharedPortNegotiator.PortProtocols;
 import dev.binnacle.etcd.memory.MemoryAccount;
+import dev.binnacle.etcd.rpc.GzipResponses;
 import dev.binnacle.etcd.rpc.LazyGzip;
 import dev.binnacle.etcd.rpc.ReceivedMessage;
 import dev.binnacle.tls.ConnectionLimiter;
@@ -183,6 +184,8 @@ final class Listeners {
                 .maxInboundMessageSize(bufferedMessageBytesMax())
                 .maxInboundMetadataSize(METADATA_BYTES_MAX)
                 .decompressorRegistry(LazyGzip.registry())
+                .compressorRegistry(GzipResponses.registry())
+                .intercept(new GzipResponses())
                 .maxConcurrentCallsPerConnection(config.limits().streamsPerConnectionMax())
                 // gRPC's timeout would also close HTTP/1.1 connections; HttpVersionDetector has its own timeout.
                 .handshakeTimeout(Long.MAX_VALUE, TimeUnit.MILLISECONDS)

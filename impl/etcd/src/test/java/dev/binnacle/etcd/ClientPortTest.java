@@ -128,6 +128,17 @@ class ClientPortTest {
         assertThat(getWithHeader("x".repeat(1 << 20))).startsWith("HTTP/1.1 431 Request Header Fields Too Large");
     }
 
+    @Test
+    void any_number_of_short_pipelined_requests_are_answered() throws IOException {
+        int count = 500;
+        try (RawHttp1Client http = new RawHttp1Client(server.address())) {
+            String responses = http.request("GET /version HTTP/1.1\r\n\r\n".repeat(count - 1)
+                    + "GET /version HTTP/1.1\r\nConnection: close\r\n\r\n");
+
+            assertThat(responses.split("HTTP/1.1 200 OK", -1)).hasSize(count + 1);
+        }
+    }
+
     private String getWithHeader(String value) throws IOException {
         try (RawHttp1Client http = new RawHttp1Client(server.address())) {
             return http.request("GET /health HTTP/1.1\r\nHost: a\r\nConnection: close\r\nLarge: " + value + "\r\n\r\n");

@@ -43,10 +43,15 @@ final class DirectCall<Q, R> extends ServerCall<Q, R> implements CallReset, Part
         return deadlineNs;
     }
 
-    /** Ends the call unless it has ended. Its handler learns of that when the stream closes. */
+    /** Also drops a response that has not left yet. The handler learns of the end when the stream closes. */
     void onDeadline() {
-        if (!isClosed && !isCancelled) {
-            isCancelled = true;
+        if (isCancelled) {
+            return;
+        }
+        isCancelled = true;
+        if (isClosed) {
+            writer.cancel(streamId);
+        } else {
             writer.fail(streamId, Refusal.TIMEOUT.status(Status.Code.DEADLINE_EXCEEDED, "context deadline exceeded"));
         }
     }
@@ -73,7 +78,6 @@ final class DirectCall<Q, R> extends ServerCall<Q, R> implements CallReset, Part
         return () -> writer.reset(streamId, error);
     }
 
-    /** From here on, only the client enforces its deadline. */
     @Override
     public PartWriter newPartWriter() {
         isClosed = true;

@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.direct;
 
+import dev.binnacle.etcd.refusal.Refusal;
 import io.grpc.Attributes;
 import io.grpc.InternalMetadata;
 import io.grpc.Metadata;
@@ -12,7 +13,6 @@ import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
-import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It takes a call only if its request is uncompressed, and the frame that completes it ends the stream. Earlier
  * frames must fit into {@link PartialRequests}. gRPC gets all other calls, so this class has no errors of the protocol
- * to handle. Owned by the event loop of the connection.
+ * to handle. {@code CallDutiesTest} lists what both must do for a call. Owned by the event loop of the connection.
  */
 public final class DirectCallHandler extends Http2FrameListenerDecorator {
     private static final AsciiString ENCODING = AsciiString.of("grpc-encoding");
@@ -115,7 +115,7 @@ public final class DirectCallHandler extends Http2FrameListenerDecorator {
                 if (call instanceof DirectCall<?, ?> started && hasPassed(context, started.deadlineNs())) {
                     started.onDeadline();
                 } else if (call instanceof WaitingHeaders waiting && hasPassed(context, waiting.deadlineNs)) {
-                    Http2CallReset.reset(grpcHandler, context, stream.id(), Http2Error.CANCEL);
+                    Http2CallReset.cancel(grpcHandler, context, stream.id());
                 }
                 return true;
             });
@@ -136,7 +136,8 @@ public final class DirectCallHandler extends Http2FrameListenerDecorator {
     private @Nullable ServerMethodDefinition<?, ?> directMethod(Http2Headers headers) {
         boolean isPlain = HttpMethod.POST.asciiName().contentEquals(headers.method())
                 && DirectResponseWriter.CONTENT_TYPE.contentEquals(headers.get(HttpHeaderNames.CONTENT_TYPE))
-                && !headers.contains(ENCODING);
+                && !headers.contains(ENCODING)
+                && !headers.contains(HttpHeaderNames.HOST); // gRPC refuses several
         return isPlain && headers.path() instanceof AsciiString path
                 ? methods.byPath().get(path)
                 : null;
@@ -182,7 +183,8 @@ public final class DirectCallHandler extends Http2FrameListenerDecorator {
                 && data.getInt(data.readerIndex() + 1) == sizeBytes;
     }
 
-    private void startCall(ChannelHandlerContext context, Http2Stream stream, WaitingHeaders waiting, ByteBuf data) {
+    private void startCall(ChannelHandlerContext context, Http2Stream stream, WaitingHeaders waiting, ByteBuf data)
+            throws Http2Exception {
         if (writer == null) {
             writer = new DirectResponseWriter(grpcHandler, context, methods.byteCounter());
         }
@@ -193,8 +195,12 @@ public final class DirectCallHandler extends Http2FrameListenerDecorator {
         stream.setProperty(state, call);
         if (hasPassed(context, waiting.deadlineNs)) {
             call.onDeadline();
-        } else {
+            return;
+        }
+        try {
             call.start(metadata(waiting.headers), request);
+        } catch (RuntimeException | Error e) { // Netty would close the connection with all its calls
+            throw Http2Exception.streamError(stream.id(), Refusal.INTERNAL_ERROR.reset(), e, "cannot start the call");
         }
     }
 

@@ -37,6 +37,7 @@ public final class DirectResponseWriter {
     public static final int PREFIX_BYTES = 5;
 
     static final Http2Headers HEADERS = newHeaders();
+    static final Http2Headers GZIP_HEADERS = newHeaders().set("grpc-encoding", "gzip");
     static final Http2Headers SUCCESS = addStatus(new DefaultHttp2Headers(), Refusal.SUCCESS);
 
     private final GrpcHttp2ConnectionHandler connection;
@@ -91,7 +92,8 @@ public final class DirectResponseWriter {
     }
 
     PartWriter newPartWriter(int streamId) {
-        return new Http2PartWriter(connection, context, streamId, byteCounter, true, () -> {});
+        var form = new Http2PartWriter.Form(true, false); // gRPC serves all compressed calls
+        return new Http2PartWriter(connection, context, streamId, byteCounter, form, () -> {});
     }
 
     void fail(int streamId, Status status) {
@@ -101,6 +103,10 @@ public final class DirectResponseWriter {
 
     void reset(int streamId, Http2Error error) {
         Http2CallReset.reset(connection, context, streamId, error);
+    }
+
+    void cancel(int streamId) {
+        Http2CallReset.cancel(connection, context, streamId);
     }
 
     private void encode(int streamId, MessageLite message) {

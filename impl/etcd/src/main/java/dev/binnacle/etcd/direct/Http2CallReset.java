@@ -69,11 +69,11 @@ public final class Http2CallReset extends Http2FrameListenerDecorator implements
     }
 
     /** For the call that is being started. */
-    public PartWriter.Source partWritersOfStartingCall(boolean isUnary) {
+    public PartWriter.Source partWritersOfStartingCall(boolean isUnary, boolean isGzipped) {
         ChannelHandlerContext ctx = Objects.requireNonNull(context);
         int streamId = newestStreamId;
-        return () ->
-                new Http2PartWriter(connection, ctx, streamId, byteCounter, isUnary, () -> endForGrpc(ctx, streamId));
+        var form = new Http2PartWriter.Form(isUnary, isGzipped);
+        return () -> new Http2PartWriter(connection, ctx, streamId, byteCounter, form, () -> endForGrpc(ctx, streamId));
     }
 
     /** gRPC has not written this response. It frees the call if it takes the call for cancelled. */
@@ -91,18 +91,32 @@ public final class Http2CallReset extends Http2FrameListenerDecorator implements
     }
 
     /** Netty frees the frames of a stream only when the socket has taken the reset, and then {@code onFreed} runs. */
-    @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the connection, which the handlers observe
     static void reset(
             GrpcHttp2ConnectionHandler connection,
             ChannelHandlerContext ctx,
             int streamId,
             Http2Error error,
             Runnable onFreed) {
+        sendReset(connection, ctx, streamId, error, onFreed);
+        SocketQueue.closeIfStuck(ctx);
+    }
+
+    /** For a call whose deadline has passed. As in gRPC, its connection stays, however slow it is. */
+    static void cancel(GrpcHttp2ConnectionHandler connection, ChannelHandlerContext ctx, int streamId) {
+        sendReset(connection, ctx, streamId, Http2Error.CANCEL, () -> {});
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the connection, which the handlers observe
+    private static void sendReset(
+            GrpcHttp2ConnectionHandler connection,
+            ChannelHandlerContext ctx,
+            int streamId,
+            Http2Error error,
+            Runnable onSent) {
         Http2Stream stream = connection.connection().stream(streamId);
         if (stream != null && !stream.isResetSent()) {
-            connection.resetStream(ctx, streamId, error.code(), ctx.newPromise().addListener(sent -> onFreed.run()));
+            connection.resetStream(ctx, streamId, error.code(), ctx.newPromise().addListener(sent -> onSent.run()));
             connection.flush(ctx);
         }
-        SocketQueue.closeIfStuck(ctx);
     }
 }

@@ -23,23 +23,37 @@ final class Http2PartWriter implements PartWriter {
     private final int streamId;
     private final StreamTracer byteCounter;
     private final boolean isUnary;
+    private final boolean isGzipped;
     private final Runnable endForGrpc;
     private boolean hasBegun;
 
     /** @param isUnary false for a streaming call, whose headers and status gRPC writes */
+    record Form(boolean isUnary, boolean isGzipped) {}
+
     Http2PartWriter(
             GrpcHttp2ConnectionHandler connection,
             ChannelHandlerContext context,
             int streamId,
             StreamTracer byteCounter,
-            boolean isUnary,
+            Form form,
             Runnable endForGrpc) {
         this.connection = connection;
         this.context = context;
         this.streamId = streamId;
         this.byteCounter = byteCounter;
-        this.isUnary = isUnary;
+        this.isUnary = form.isUnary;
+        this.isGzipped = form.isGzipped;
         this.endForGrpc = endForGrpc;
+    }
+
+    @Override
+    public boolean isGzipped() {
+        return isGzipped;
+    }
+
+    @Override
+    public void countMessage(long sizeBytes) {
+        byteCounter.outboundUncompressedSize(sizeBytes);
     }
 
     @Override
@@ -62,9 +76,9 @@ final class Http2PartWriter implements PartWriter {
         context.channel().config().setWriteBufferWaterMark(WRITE_BUFFER_LIMITS);
         Http2ConnectionEncoder encoder = connection.encoder();
         if (!hasBegun && isUnary) {
-            encoder.writeHeaders(context, streamId, DirectResponseWriter.HEADERS, 0, false, context.newPromise());
+            var headers = isGzipped ? DirectResponseWriter.GZIP_HEADERS : DirectResponseWriter.HEADERS;
+            encoder.writeHeaders(context, streamId, headers, 0, false, context.newPromise());
         }
-        byteCounter.outboundUncompressedSize(part.readableBytes() - (hasBegun ? 0 : DirectResponseWriter.PREFIX_BYTES));
         hasBegun = true;
         ChannelFuture written = encoder.writeData(context, streamId, part, 0, false, context.newPromise());
         if (isLast && isUnary) {

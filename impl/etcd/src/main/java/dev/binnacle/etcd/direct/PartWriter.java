@@ -13,6 +13,14 @@ public interface PartWriter {
         PartWriter newPartWriter();
     }
 
+    /** Whether the parts must hold a gRPC message that is compressed with gzip. */
+    default boolean isGzipped() {
+        return false;
+    }
+
+    /** Counts the message in the metrics, with its size in protobuf. */
+    default void countMessage(long sizeBytes) {}
+
     /** Whether {@link #setSize} must precede the first part. */
     default boolean needsSize() {
         return false;

@@ -4,6 +4,7 @@ import dev.binnacle.etcd.direct.CallReset;
 import dev.binnacle.etcd.direct.DirectCallHandler;
 import dev.binnacle.etcd.direct.DirectMethods;
 import dev.binnacle.etcd.direct.Http2CallReset;
+import dev.binnacle.etcd.direct.SocketQueue;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.MemoryAccount;
 import dev.binnacle.etcd.memory.Share;
@@ -21,6 +22,7 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
+import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
@@ -129,8 +131,8 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
 
     private void startHttp2(ChannelHandlerContext context) {
         ChannelPipeline pipeline = context.pipeline();
-        Http2CallReset callReset =
-                new Http2CallReset(grpcHandler, grpcHandler.decoder().frameListener(), directMethods.byteCounter());
+        Http2FrameListener grpcListener = grpcHandler.decoder().frameListener();
+        Http2CallReset callReset = new Http2CallReset(grpcHandler, grpcListener, directMethods.byteCounter());
         Attributes attributes = attributes(context, callReset);
         MemoryAccount memory = httpService.requestMemory();
         ClientConnection connection = ClientConnections.of(context.channel());
@@ -155,6 +157,8 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
         pipeline.addAfter(context.name(), null, splitter);
         grpcHandler.connection().addListener(new EarlyEndReset(grpcHandler, pipeline.context(grpcHandler)));
         pipeline.addAfter(context.name(), null, new PingAckDelay());
+        pipeline.addAfter(context.name(), null, new SignsOfLife(grpcListener));
+        pipeline.addAfter(context.name(), null, new SocketQueue());
         grpcHandler.handleProtocolNegotiationCompleted(attributes, null);
         pipeline.remove(this);
     }
@@ -192,10 +196,12 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
         pipeline.addAfter(
                 context.name(),
                 null,
-                new HttpServerCodec(new HttpDecoderConfig()
-                        .setStrictLineParsing(false)
-                        .setMaxInitialLineLength(HTTP1_HEADER_BYTES_MAX)
-                        .setMaxHeaderSize(HTTP1_HEADER_BYTES_MAX)));
+                new HttpServerCodec(
+                        new HttpDecoderConfig()
+                                .setStrictLineParsing(false)
+                                .setMaxInitialLineLength(HTTP1_HEADER_BYTES_MAX)
+                                .setMaxHeaderSize(HTTP1_HEADER_BYTES_MAX),
+                        Integer.MAX_VALUE)); // the gate limits the pipelined requests, without ending the connection
         pipeline.addAfter(context.name(), null, input);
         pipeline.remove(this);
         // gRPC also manages this connection. Its request to close must reach Http1RequestHandler.

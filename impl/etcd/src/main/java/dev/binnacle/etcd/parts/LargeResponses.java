@@ -14,9 +14,11 @@ import dev.binnacle.store.Result;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Sends the large responses of one member. Thread-safe. */
 public final class LargeResponses {
@@ -51,7 +53,7 @@ public final class LargeResponses {
             if (channel == null) {
                 message.close();
             } else {
-                start(sectionsOf(message, call.isJson(), false), channel, isComplete -> message.close());
+                start(message, call.isJson(), false, channel, isComplete -> message.close());
             }
         });
         return true;
@@ -67,7 +69,7 @@ public final class LargeResponses {
             stream.close(EtcdErrors.RESPONSE_ABOVE_GRPC_LIMIT);
             onEnd.accept(false);
         } else {
-            start(sectionsOf(message, stream.isJson(), true), stream.openPartChannel(memory), onEnd);
+            start(message, stream.isJson(), true, stream.openPartChannel(memory), onEnd);
         }
     }
 
@@ -76,41 +78,58 @@ public final class LargeResponses {
         return !isJson && message.sizeBytes() > Integer.MAX_VALUE;
     }
 
-    private static List<Section> sectionsOf(LargeMessage message, boolean isJson, boolean isStream) {
-        return isJson ? JsonEncoding.sectionsOf(message, isStream) : ProtobufEncoding.sectionsOf(message);
-    }
-
-    /** The size of a message in JSON is known only when it has been encoded, so some messages are encoded twice. */
-    private void start(List<Section> sections, PartChannel channel, Consumer<Boolean> onEnd) {
-        if (!channel.writer().needsSize()) {
-            sendParts(sections, channel, onEnd);
+    /** The size of a message in JSON or gzip is known only when it has been encoded, so some are encoded twice. */
+    private void start(
+            LargeMessage message, boolean isJson, boolean isStream, PartChannel channel, Consumer<Boolean> onEnd) {
+        PartWriter writer = channel.writer();
+        writer.countMessage(message.sizeBytes());
+        if (writer.isGzipped()) {
+            sendGzipped(ProtobufEncoding.sectionsWithoutPrefix(message), channel, onEnd);
             return;
         }
-        SizeCounter counter = new SizeCounter(channel.writer());
+        List<Section> sections =
+                isJson ? JsonEncoding.sectionsOf(message, isStream) : ProtobufEncoding.sectionsOf(message);
+        Runnable send = () -> sendParts(partsOf(sections, UnaryOperator.identity()), channel, onEnd);
+        if (!writer.needsSize()) {
+            send.run();
+            return;
+        }
+        LongAdder sizeBytes = new LongAdder();
+        Runnable sendWithSize = () -> {
+            writer.setSize(sizeBytes.sum());
+            send.run();
+        };
         sendParts(
-                sections,
-                new PartChannel(counter, channel.eventLoop(), channel.description(), channel.memory()),
-                isCounted -> {
-                    if (isCounted) {
-                        channel.writer().setSize(counter.sizeBytes);
-                        sendParts(sections, channel, onEnd);
-                    } else {
-                        onEnd.accept(false);
-                    }
-                });
+                partsOf(sections, UnaryOperator.identity()),
+                channel.with(new Rehearsal(writer, part -> sizeBytes.add(part.readableBytes()))),
+                ifComplete(sendWithSize, onEnd));
     }
 
-    private static final class SizeCounter implements PartWriter {
-        private final PartWriter call;
-        private long sizeBytes;
+    private void sendGzipped(List<Section> sections, PartChannel channel, Consumer<Boolean> onEnd) {
+        GzippedMessage gzip = new GzippedMessage(channel.writer());
+        sendParts(
+                partsOf(sections, gzip::measure),
+                channel.with(new Rehearsal(channel.writer(), gzip::addToChecksum)),
+                ifComplete(
+                        () -> sendParts(partsOf(sections, GzippedMessage::compress), channel.with(gzip), onEnd),
+                        onEnd));
+    }
 
-        SizeCounter(PartWriter call) {
-            this.call = call;
-        }
+    private static Consumer<Boolean> ifComplete(Runnable next, Consumer<Boolean> onEnd) {
+        return isComplete -> {
+            if (isComplete) {
+                next.run();
+            } else {
+                onEnd.accept(false);
+            }
+        };
+    }
 
+    /** Shows each part to {@code reader}, and sends nothing. */
+    private record Rehearsal(PartWriter call, Consumer<ByteBuf> reader) implements PartWriter {
         @Override
         public void write(ByteBuf part, boolean isLast, Consumer<Boolean> onWritten) {
-            sizeBytes += part.readableBytes();
+            reader.accept(part);
             part.release();
             onWritten.accept(true);
         }
@@ -121,7 +140,11 @@ public final class LargeResponses {
         }
     }
 
-    private void sendParts(List<Section> sections, PartChannel channel, Consumer<Boolean> onEnd) {
-        new PartSender(resources, new MessageParts(sections, resources.partSizeBytes()), channel, onEnd).start();
+    private MessageParts partsOf(List<Section> sections, UnaryOperator<ByteBuf> lastStep) {
+        return new MessageParts(sections, resources.partSizeBytes(), lastStep);
+    }
+
+    private void sendParts(MessageParts parts, PartChannel channel, Consumer<Boolean> onEnd) {
+        new PartSender(resources, parts, channel, onEnd).start();
     }
 }

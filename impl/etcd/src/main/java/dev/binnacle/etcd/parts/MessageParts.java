@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Cuts an encoded message into parts. One thread at a time may use it. */
 final class MessageParts {
@@ -12,6 +13,7 @@ final class MessageParts {
 
     private final List<Section> sections;
     private final long partSizeBytes;
+    private final UnaryOperator<ByteBuf> lastStep;
     private Place start = new Place(0, 0);
     private Place end = start;
     private long nextSizeBytes;
@@ -20,6 +22,12 @@ final class MessageParts {
 
     /** @param partSizeBytes a part is larger only if it has a single large item */
     MessageParts(List<Section> sections, long partSizeBytes) {
+        this(sections, partSizeBytes, UnaryOperator.identity());
+    }
+
+    /** @param lastStep takes over each encoded part on the thread that has read it, and returns what is sent */
+    MessageParts(List<Section> sections, long partSizeBytes, UnaryOperator<ByteBuf> lastStep) {
+        this.lastStep = lastStep;
         this.sections = sections;
         this.partSizeBytes = partSizeBytes;
         advance();
@@ -92,7 +100,7 @@ final class MessageParts {
                 bytes.release();
                 throw e;
             }
-            return bytes;
+            return lastStep.apply(bytes);
         }
     }
 }

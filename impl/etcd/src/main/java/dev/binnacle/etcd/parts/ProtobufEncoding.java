@@ -30,6 +30,12 @@ final class ProtobufEncoding {
         return sections;
     }
 
+    static List<Section> sectionsWithoutPrefix(LargeMessage message) {
+        List<Section> sections = new ArrayList<>();
+        add(message, sections);
+        return sections;
+    }
+
     private static void add(LargeMessage message, List<Section> sections) {
         sections.add(new Section.Literal(message.before().toByteArray()));
         for (LargeMessage nested : message.nested()) {

@@ -123,9 +123,12 @@ public enum Refusal {
 
     /**
      * Ends a stream whose client would not receive a status. Clients report REFUSED_STREAM as UNAVAILABLE and repeat
-     * the call, which must not happen to a write. They report the other error as RESOURCE_EXHAUSTED.
+     * the call, which must not happen to a write. They report ENHANCE_YOUR_CALM as RESOURCE_EXHAUSTED.
      */
     public Http2Error reset() {
+        if (this == INTERNAL_ERROR) {
+            return Http2Error.INTERNAL_ERROR;
+        }
         return codes.contains(UNAVAILABLE) ? Http2Error.REFUSED_STREAM : Http2Error.ENHANCE_YOUR_CALM;
     }
 

@@ -13,6 +13,10 @@ import io.netty.util.concurrent.EventExecutor;
  * @param memory what the call holds for the positions of the message
  */
 public record PartChannel(PartWriter writer, EventExecutor eventLoop, String description, Reservation memory) {
+    public PartChannel with(PartWriter other) {
+        return new PartChannel(other, eventLoop, description, memory);
+    }
+
     static String describe(ServerCall<?, ?> call) {
         return "/" + call.getMethodDescriptor().getFullMethodName() + " to "
                 + call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR);

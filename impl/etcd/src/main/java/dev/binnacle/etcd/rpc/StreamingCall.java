@@ -50,7 +50,7 @@ public final class StreamingCall<R> {
         this.metrics = metrics;
         this.authenticator = authenticator;
         this.headers = headers;
-        this.partWriters = WholeMessageWriter.sourceFor(serverCall);
+        this.partWriters = WholeMessageWriter.sourceFor(serverCall, headers);
         this.reset = Objects.requireNonNull(serverCall.getAttributes().get(SharedPortNegotiator.CALL_RESET))
                 .ofStartingCall(Refusal.WATCH_NOT_READ.reset());
     }

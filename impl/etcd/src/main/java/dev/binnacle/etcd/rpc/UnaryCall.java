@@ -68,7 +68,7 @@ public final class UnaryCall<R> {
         this.authenticator = authenticator;
         this.headers = headers;
         this.memory = new UnreadResponses(memory, serverCall, eventLoop, () -> {});
-        this.partWriters = WholeMessageWriter.sourceFor(serverCall);
+        this.partWriters = WholeMessageWriter.sourceFor(serverCall, headers);
         this.serverCall = serverCall;
         this.eventLoop = eventLoop;
         this.metrics = metrics;

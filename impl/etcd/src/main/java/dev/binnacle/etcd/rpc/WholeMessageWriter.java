@@ -24,12 +24,12 @@ final class WholeMessageWriter<R> implements PartWriter {
     }
 
     /** The writers of any kind of call. Only while the call starts. */
-    static PartWriter.Source sourceFor(ServerCall<?, ?> call) {
+    static PartWriter.Source sourceFor(ServerCall<?, ?> call, Metadata headers) {
         if (call instanceof PartWriter.Source own) {
             return own;
         }
         if (call.getAttributes().get(SharedPortNegotiator.CALL_RESET) instanceof Http2CallReset connection) {
-            return connection.partWritersOfStartingCall(isUnary(call));
+            return connection.partWritersOfStartingCall(isUnary(call), GzipResponses.areAskedFor(headers));
         }
         return () -> new WholeMessageWriter<>(call);
     }

@@ -44,8 +44,9 @@ class Http2PartWriterTest {
         var handler = new GrpcHttp2ConnectionHandler(null, decoder, encoder, new Http2Settings(), null) {};
         var channel = new EmbeddedChannel(handler);
         connection.remote().createStream(1, false);
+        var ofStream = new Http2PartWriter.Form(false, false);
         var writer = new Http2PartWriter(
-                handler, channel.pipeline().context(handler), 1, new ServerStreamTracer() {}, false, () -> {});
+                handler, channel.pipeline().context(handler), 1, new ServerStreamTracer() {}, ofStream, () -> {});
 
         channel.eventLoop().execute(() -> written.add("earlier message"));
         writer.write(Unpooled.copiedBuffer("first part", UTF_8), false, isWritten -> {});

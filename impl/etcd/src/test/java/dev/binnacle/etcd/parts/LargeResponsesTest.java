@@ -14,6 +14,7 @@ import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.api.WatchCreateRequest;
+import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.fixture.RawHttp2Client;
@@ -241,6 +242,20 @@ class LargeResponsesTest {
                         .flatMap(response -> response.getEventsList().stream())
                         .toList()))
                 .hasSize(2 * KEY_COUNT + 11);
+    }
+
+    @Test
+    void a_watch_with_gzip_gets_large_and_small_responses_in_their_order() {
+        assertThat(this.<List<WatchResponse>>assertSame(server -> {
+                    WatchClient live = new WatchClient(WatchGrpc.newStub(server.channel).withCompression("gzip"))
+                            .create(watch -> watch.setKey(ALL.getKey())
+                                    .setRangeEnd(ALL.getRangeEnd())
+                                    .setPrevKv(true));
+                    assertThat(live.next().getCreated()).isTrue();
+                    server.kv().deleteRange(DELETE_ALL);
+                    return responsesThrough(live, server.put("k", "next"));
+                }))
+                .hasSize(2);
     }
 
     @Test
