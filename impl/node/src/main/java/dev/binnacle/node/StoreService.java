@@ -61,7 +61,6 @@ final class StoreService implements Service {
         NodeMetrics.register(context, replica.membership());
         StoreMetrics metrics = new StoreMetrics(context.metrics(), context.store());
         compactor.paceBy(new UpkeepTurns(context, metrics::operationCount, space::isShort)::pace);
-        compactor.hurryWhile(space::isFull);
         this.localMember = new LocalMember(
                 context,
                 leases,

@@ -70,7 +70,7 @@ public final class WatchService {
         responseQueue.onUnused(() -> unusedStreams.add(stream));
         stream.beforeStatus(status -> {
             if (status.getCode() == Status.Code.UNAVAILABLE) {
-                responseQueue.sendLastProgress(needsProgressBefore(status));
+                responseQueue.sendLastProgress(needsLastProgress());
             }
         });
         metrics.streamOpened();
@@ -86,12 +86,11 @@ public final class WatchService {
 
     /**
      * A client reopens the stream from the last revision that it has heard of, which a compaction may have passed.
-     * Where etcd ends a stream too, it sends no progress, and some programs expect an event in each response. So there
-     * a watch that has not asked for progress gets it only if the watch would otherwise be lost.
+     * etcd sends no progress unasked, and some programs expect an event in each response. So a watch that has not asked
+     * for progress gets it only if the watch would otherwise be lost.
      */
-    private Predicate<OpenWatch> needsProgressBefore(Status status) {
-        boolean isAsInEtcd = status.equals(EtcdErrors.STOPPED) || status.equals(EtcdErrors.NO_LEADER);
+    private Predicate<OpenWatch> needsLastProgress() {
         long compactRevision = member.view().compactRevision();
-        return watch -> !isAsInEtcd || watch.wantsProgress || watch.resumeRevision < compactRevision;
+        return watch -> watch.wantsProgress || watch.resumeRevision < compactRevision;
     }
 }

@@ -74,7 +74,7 @@ class ResumingTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void an_answer_is_exact_and_in_order_however_many_changes_the_filter_drops(boolean isDeleted) {
+    void an_answer_names_the_revision_before_the_first_event_that_the_filter_lets_pass(boolean isDeleted) {
         put("busy", 3_000);
         if (isDeleted) {
             server.delete("busy");
@@ -114,6 +114,19 @@ class ResumingTest {
         assertThat(stream.outcome()).startsWith("UNAVAILABLE");
         assertThat(headersOf(server.call(WatchGrpc.getWatchMethod(), create(watchOf("a", 5)))))
                 .containsExactly("created 0 at 4", "events 0 at 5");
+    }
+
+    @Test
+    void a_stream_that_ends_for_lack_of_a_login_has_no_progress_that_its_watches_do_not_need() {
+        stream.send(create(watchOf("a", 0)));
+        stream.send(create(watchOf("a/quiet", 0)));
+        server.logInWith(Permission.Kind.READ, "a", "b");
+        put("other", 3);
+
+        put("a", 1);
+
+        assertThat(stream.outcome()).startsWith("UNAVAILABLE");
+        assertThat(headersOf(stream)).containsExactly("created 0 at 1", "created 1 at 1");
     }
 
     @Test

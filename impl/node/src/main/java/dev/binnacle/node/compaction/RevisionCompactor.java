@@ -17,7 +17,6 @@ import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.StorageBackend;
 import java.time.Duration;
 import java.util.Locale;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,7 +63,6 @@ public final class RevisionCompactor implements StoreObserver {
     private final RemovalDeadline deadline;
     private final WaitingList<CompactionWaiter> waiters;
     private Supplier<UpkeepPace> pace = () -> UpkeepPace.FULL;
-    private BooleanSupplier areWritesRefused = () -> false;
     private long startNs; // of the compaction that is running
     private boolean isRunning;
     private boolean needsDeadline = true;
@@ -94,14 +92,6 @@ public final class RevisionCompactor implements StoreObserver {
     /** Only before the store thread starts. */
     public void paceBy(Supplier<UpkeepPace> newPace) {
         pace = newPace;
-    }
-
-    /**
-     * While the member refuses writes for lack of space, no watch delays a compaction. Call this before the thread
-     * starts.
-     */
-    public void hurryWhile(BooleanSupplier refusesWrites) {
-        areWritesRefused = refusesWrites;
     }
 
     /** Succeeds once all records that are superseded at {@code revision} are removed. Any thread. */
@@ -149,7 +139,7 @@ public final class RevisionCompactor implements StoreObserver {
         isSliceScheduled = false;
         UpkeepPace slicePace = pace.get();
         long nowNs = clock.nowNs();
-        if (waitsForWatches(nowNs)) {
+        if (waitsForWatches(slicePace, nowNs)) {
             deadline.end(); // the time of the wait is not made up at once
             needsDeadline = true;
             scheduleSlice(WAIT_INTERVAL);
@@ -194,12 +184,13 @@ public final class RevisionCompactor implements StoreObserver {
         return slicePace == UpkeepPace.URGENT ? recordsPerSlice : Math.max(RECORDS_PER_SLICE_MIN, dueCount);
     }
 
-    private boolean waitsForWatches(long nowNs) {
+    /** Near a limit, the space must be free before it runs out. A watch can begin again, but a refused write fails. */
+    private boolean waitsForWatches(UpkeepPace slicePace, long nowNs) {
         waitStartNs = isWaiting ? waitStartNs : nowNs;
         Duration limit = waiters.isEmpty() ? WAIT_MAX : PHYSICAL_WAIT_MAX;
         boolean isNeeded = store.hub().needsHistoryOf(store.keySpace());
-        if (isNeeded && areWritesRefused.getAsBoolean()) {
-            LOG.warn("a compaction cancels the watches that are still behind it, because the store is full");
+        if (isNeeded && slicePace == UpkeepPace.URGENT) {
+            LOG.warn("a compaction cancels the watches that are still behind it, because space is short");
             isWaiting = false;
             return false;
         }

@@ -41,7 +41,7 @@ final class StoreWatchStream implements WatchStreamHandle {
 
     @Override
     public void whenReady(Runnable next) {
-        onStoreThread(open -> open.afterRequests(next));
+        onStoreThread(open -> next.run());
     }
 
     @Override

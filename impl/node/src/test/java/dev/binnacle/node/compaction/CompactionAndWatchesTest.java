@@ -87,17 +87,8 @@ class CompactionAndWatchesTest implements WatchSink {
     }
 
     @Test
-    void the_wait_goes_on_in_a_store_that_is_nearly_full() {
+    void the_wait_ends_when_space_becomes_short() {
         compactor.paceBy(() -> UpkeepPace.URGENT);
-
-        readAfterMs(29_000);
-
-        assertThat(received).singleElement().isInstanceOf(WatchResponse.Events.class);
-    }
-
-    @Test
-    void the_wait_ends_when_writes_are_refused() {
-        compactor.hurryWhile(() -> true);
 
         readAfterMs(20);
 

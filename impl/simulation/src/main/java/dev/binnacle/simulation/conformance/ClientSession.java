@@ -185,6 +185,10 @@ final class ClientSession {
         return new OpenCall<>(opener, machine, method, endpoint.caller());
     }
 
+    boolean isRepeatedOnEtcd() {
+        return opener.repeatsOnEtcd();
+    }
+
     /** Sends the only request of a call. */
     <Q, R> OpenCall<Q, R> begin(Endpoint endpoint, MethodDescriptor<Q, R> method, Q request) {
         OpenCall<Q, R> call = open(endpoint, method);

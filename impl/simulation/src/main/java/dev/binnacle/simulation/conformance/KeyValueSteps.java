@@ -154,8 +154,8 @@ record KeyValueSteps(ClientSession session, ClusterModel model) {
 
     /** The old versions leave the databases: with {@code isPhysical}, on the called member before it responds. */
     void compact(ClientSession.Endpoint endpoint, long revision, boolean isPhysical) {
-        if (model.keySpace().changesAKeyTwice(revision)) {
-            return; // a watch from this revision would lose an event: see docs/concepts/guarantees.md
+        if (session.isRepeatedOnEtcd() && model.keySpace().changesAKeyTwice(revision)) {
+            return; // on etcd, a watch from this revision would lose an event
         }
         CompactionRequest request = CompactionRequest.newBuilder()
                 .setRevision(revision)

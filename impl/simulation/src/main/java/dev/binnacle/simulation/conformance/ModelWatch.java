@@ -25,6 +25,9 @@ final class ModelWatch {
     /** Where Go's client would watch again. It heeds only events and progress notifications. */
     private long nextRevision;
 
+    /** The same without any notification. A watch without a start revision resumes at that of its creation. */
+    private long unaidedRevision;
+
     private boolean hasUnaskedProgress;
     private long readableThrough = Long.MAX_VALUE;
 
@@ -37,6 +40,7 @@ final class ModelWatch {
         this.createdRevision = keySpace.revision();
         this.newestHeader = Math.min(firstRevision - 1, createdRevision);
         this.nextRevision = firstRevision;
+        this.unaidedRevision = request.getStartRevision() == 0 ? createdRevision : firstRevision;
     }
 
     /** The newest revision after which a client may resume, if no later writes are counted. JSON would omit 0. */
@@ -131,6 +135,7 @@ final class ModelWatch {
                             + ClientSession.textOf(actual));
         }
         nextRevision = revision + 1;
+        unaidedRevision = nextRevision;
         if (!response.getFragment()) {
             requireResumable(response);
         }
@@ -161,6 +166,9 @@ final class ModelWatch {
                 hasAllThrough(revision) && request.getStartRevision() <= revision && revision + 1 >= nextRevision,
                 () -> describe() + " gets no progress notice of revision " + revision);
         hasUnaskedProgress |= !isForStream && !wantsProgress();
+        session.require(
+                !hasUnaskedProgress || unaidedRevision < keySpace.compactRevision(),
+                () -> describe() + " gets progress unasked only if it could not resume without");
         nextRevision = revision + 1;
     }
 

@@ -21,6 +21,10 @@ final class OpenCall<Q, R> implements ClientCall.Listener<R> {
     interface Opener {
         <Q, R> ClientCall<Q> open(
                 Machine machine, MethodDescriptor<Q, R> method, Caller caller, ClientCall.Listener<R> listener);
+
+        default boolean repeatsOnEtcd() {
+            return false;
+        }
     }
 
     OpenCall(Opener opener, Machine machine, MethodDescriptor<Q, R> method, Caller caller) {

@@ -292,16 +292,13 @@ final class WatchStreamCheck {
         }
     }
 
-    /**
-     * After a stop, each watch outlasts the compactions so far. After any other end, it also outlasts each later one
-     * that spares the events that the stream still owes.
-     */
+    /** Each watch outlasts the compactions so far, unless they have removed an event that the stream still owes. */
     private void requireResumable() {
         long owedRevision = watches.values().stream()
                 .mapToLong(ModelWatch::nextEventRevision)
                 .min()
                 .orElseThrow();
-        long revisionMin = isStopping ? Math.min(owedRevision, model.keySpace().compactRevision()) : owedRevision;
+        long revisionMin = Math.min(owedRevision, model.keySpace().compactRevision());
         for (WatchCreateRequest request : resumptions) {
             session.require(
                     wasAbsent || request.getStartRevision() >= revisionMin,

@@ -94,6 +94,11 @@ final class RecordedRun implements OpenCall.Opener {
     }
 
     @Override
+    public boolean repeatsOnEtcd() {
+        return true;
+    }
+
+    @Override
     public <Q, R> ClientCall<Q> open(
             Machine machine, MethodDescriptor<Q, R> method, Caller caller, ClientCall.Listener<R> listener) {
         return RECORDED_METHODS.matcher(method.getFullMethodName()).matches()

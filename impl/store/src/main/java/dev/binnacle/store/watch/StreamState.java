@@ -1,9 +1,7 @@
 package dev.binnacle.store.watch;
 
-import dev.binnacle.store.CompactedException;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.auth.AuthState;
-import dev.binnacle.store.mvcc.StoredEvents;
 import dev.binnacle.store.mvcc.View;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -13,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -22,16 +19,13 @@ import org.jspecify.annotations.Nullable;
  * requests are queued here in order. Events are not queued: their watchers become unsynced and read them from the
  * history later.
  *
- * <p>The answer to a create request names the revision before the first event, because some clients resume from there.
- * If that event is not found at once, the answer and all later requests wait until the watcher has read that far.
+ * <p>Each request is answered at once. Some clients resume after the header of the answer to a create request, so that
+ * names the revision before the first event, or before the start if a short search in the index does not find it.
  */
 final class StreamState implements WatchHub.Stream {
     private static final long NO_WATCH = -1;
     private static final byte[] LOWEST_KEY = {0};
     private static final int REMOVALS_PER_TURN = 64;
-
-    /** The records that a request may visit to find the next event of its watcher. */
-    static final int RECORDS_PER_REQUEST = 64;
 
     /** The first of them is served next. */
     final WatcherList unsynced = new WatcherList();
@@ -42,16 +36,10 @@ final class StreamState implements WatchHub.Stream {
     private final Map<Long, Watcher> watchers = new LinkedHashMap<>();
     private final Deque<WatchResponse> pendingResponses = new ArrayDeque<>(1);
 
-    /** The owner of the stream limits them with {@link #afterRequests}. */
-    private final Deque<Consumer<View>> waitingRequests = new ArrayDeque<>(0);
-
     /** The watchers that have asked for a start revision, the latest last. */
     private final NavigableSet<Watcher> byStart =
             new TreeSet<>(Comparator.<Watcher>comparingLong(watcher -> watcher.startRevision)
                     .thenComparingLong(watcher -> watcher.watchId));
-
-    /** The watcher whose create request has no answer yet. */
-    private @Nullable Watcher unanswered;
 
     /** Meanwhile, the stream takes no turns. */
     private @Nullable WaitForRight waitForRight;
@@ -81,35 +69,16 @@ final class StreamState implements WatchHub.Stream {
         if (isClosed) {
             return !watchers.isEmpty();
         }
-        return !isSinkFull && waitForRight == null && (!unsynced.isEmpty() || hasUnhandledRequest());
-    }
-
-    private boolean hasUnhandledRequest() {
-        return unanswered != null || !waitingRequests.isEmpty();
+        return !isSinkFull && waitForRight == null && !unsynced.isEmpty();
     }
 
     /**
-     * Returns the work. Requests come first, because a client may open its watches one after the other.
+     * Returns the work.
      *
      * @param serve gives an unsynced watcher its next response, and returns the work
      */
-    long takeTurn(View newest, ToLongFunction<Watcher> serve) {
-        if (isClosed) {
-            return removeSomeWatchers();
-        }
-        Watcher created = unanswered;
-        if (created != null) {
-            long work = created.isUnsynced() ? serve.applyAsLong(created) : 1;
-            if (!created.isUnsynced()) {
-                answerCreate(created, deliveredRevision(created));
-            }
-            return work;
-        }
-        if (!waitingRequests.isEmpty()) {
-            waitingRequests.remove().accept(newest);
-            return RECORDS_PER_REQUEST;
-        }
-        return serve.applyAsLong(unsynced.first());
+    long takeTurn(ToLongFunction<Watcher> serve) {
+        return isClosed ? removeSomeWatchers() : serve.applyAsLong(unsynced.first());
     }
 
     /** Whether a client that reads still lacks the events of this revision or of an earlier one. */
@@ -122,22 +91,8 @@ final class StreamState implements WatchHub.Stream {
 
     @Override
     public void request(WatchRequest request, View view) {
-        if (isClosed) {
-            return;
-        }
-        if (hasUnhandledRequest()) {
-            waitingRequests.add(later -> request.accept(new RequestHandler(later)));
-        } else {
+        if (!isClosed) {
             request.accept(new RequestHandler(view));
-        }
-    }
-
-    @Override
-    public void afterRequests(Runnable next) {
-        if (hasUnhandledRequest()) {
-            waitingRequests.add(later -> next.run());
-        } else {
-            next.run();
         }
     }
 
@@ -166,7 +121,7 @@ final class StreamState implements WatchHub.Stream {
         public void onCancel(WatchRequest.Cancel cancel) {
             Watcher watcher = watchers.get(cancel.watchId());
             if (watcher != null) {
-                trySkipToNextEvent(watcher, view);
+                hub.skipToNextEvent(watcher, view);
                 long delivered = Math.min(revision, deliveredRevision(watcher));
                 remove(watcher);
                 respond(new WatchResponse.Canceled(cancel.watchId(), delivered, 0));
@@ -199,8 +154,6 @@ final class StreamState implements WatchHub.Stream {
         if (!isClosed) {
             isClosed = true;
             pendingResponses.clear();
-            waitingRequests.clear();
-            unanswered = null;
             isSinkFull = true;
             removeSomeWatchers();
         }
@@ -220,7 +173,6 @@ final class StreamState implements WatchHub.Stream {
 
     /** Returns false if the sink is full, or if the watcher may not get these events. */
     boolean tryDeliver(Watcher watcher, WatchResponse.WithEvents response) {
-        answerCreate(watcher, response.firstEventRevision() - 1);
         if (!watcher.mayGet(response.lastEventRevision())) {
             hub.place(watcher, response.firstEventRevision());
             awaitRight(watcher);
@@ -317,7 +269,7 @@ final class StreamState implements WatchHub.Stream {
 
     /** Whether the watcher has received everything through the published revision and starts no later than that. */
     private boolean isCurrent(Watcher watcher) {
-        return watcher != unanswered && !watcher.isUnsynced() && hub.publishedRevision() >= watcher.startRevision;
+        return !watcher.isUnsynced() && hub.publishedRevision() >= watcher.startRevision;
     }
 
     private void create(WatchRequest.Create create, long revision, View view) {
@@ -335,48 +287,15 @@ final class StreamState implements WatchHub.Stream {
         }
         watchers.put(watcher.watchId, watcher);
         create.owner().onCreated(watcher);
-        unanswered = watcher;
         hub.place(watcher, create.startRevision() == 0 ? revision + 1 : create.startRevision());
+        hub.skipToNextEvent(watcher, view);
+        long resumable = Math.min(revision, watcher.nextRevision - 1);
+        respond(new WatchResponse.Created(watcher.watchId, Math.max(1, resumable))); // JSON would omit the revision 0
+        // History that is kept after a compaction is only for the watchers that it was kept for.
         if (watcher.nextRevision < view.compactRevision()) {
-            cancelCompacted(
-                    watcher, view.compactRevision()); // kept history is only for the watchers that it was kept for
-            return;
-        }
-        watcher.judge(view.authState(), 0);
-        if (trySkipToNextEvent(watcher, view)) {
-            answerCreate(watcher, Math.min(revision, watcher.nextRevision - 1));
-        }
-    }
-
-    /** Moves a watcher past the revisions in which it has no events. Returns false if more of them may follow. */
-    private boolean trySkipToNextEvent(Watcher watcher, View view) {
-        if (!watcher.isUnsynced()) {
-            return true;
-        }
-        long published = hub.publishedRevision();
-        if (view.revision() < published) {
-            return false;
-        }
-        StoredEvents next = view.events(watcher.filter, watcher.nextRevision, published, 1);
-        try {
-            next.collect(RECORDS_PER_REQUEST);
-        } catch (CompactedException e) {
-            return false; // its turn shows whether the history is still kept
-        }
-        if (next.changes().size() > 0) {
-            hub.place(watcher, next.changes().modRevision(0));
-            return true;
-        }
-        hub.place(watcher, next.isComplete() ? next.through() + 1 : next.through());
-        return !watcher.isUnsynced();
-    }
-
-    /** Does nothing if the watcher has its answer. JSON would omit the revision 0. */
-    private void answerCreate(Watcher watcher, long revision) {
-        if (watcher == unanswered) {
-            unanswered = null;
-            respond(new WatchResponse.Created(watcher.watchId, Math.max(1, revision)));
-            hub.schedule(this);
+            cancelCompacted(watcher, view.compactRevision());
+        } else {
+            watcher.judge(view.authState(), 0);
         }
     }
 
@@ -404,7 +323,6 @@ final class StreamState implements WatchHub.Stream {
     }
 
     private void remove(Watcher watcher) {
-        answerCreate(watcher, Math.min(hub.publishedRevision(), watcher.nextRevision - 1));
         watcher.offeredRevision = deliveredRevision(watcher);
         if (waitForRight != null && waitForRight.watcher == watcher) {
             waitForRight = null;

@@ -35,6 +35,12 @@ public final class WatchHub {
     /** Beyond the slice, so that a small write with few watchers is not delayed by the writes before it. */
     private static final int WORK_PER_REVISION_MIN = 64;
 
+    /** The visits of the index with which all requests between two calls of {@link #catchUp} look for their events. */
+    static final int SEARCH_VISITS_MAX = 8_192;
+
+    /** Beyond that, so that a watch of a few keys gets the same answer beside any other requests. */
+    static final int SEARCH_VISITS_MIN = 64;
+
     private static final int HELD_PART_COUNT_MAX = 32;
     private static final int READ_BYTES_PER_WORK = 2048;
     private static final int SENT_EVENTS_PER_WORK = 32;
@@ -55,6 +61,7 @@ public final class WatchHub {
     private int unsyncedWithPreviousCount;
     private long heldBytes; // by the revision that is being published
     private long publishingWork;
+    private int searchVisitCount;
     private long published;
     private volatile long offeredRevision; // to all synced watchers
     private AuthState rules;
@@ -198,6 +205,7 @@ public final class WatchHub {
         View view = newest.withHistoryFrom(keptRevision);
         compactRevision = newest.compactRevision();
         publishingWork = 0;
+        searchVisitCount = 0;
         if (view.revision() < published) {
             return false;
         }
@@ -205,7 +213,7 @@ public final class WatchHub {
             history.resume(view, recordsMax);
             for (long work = 0; work < recordsMax && !turns.isEmpty(); ) {
                 StreamState stream = turns.first();
-                work += stream.takeTurn(newest, watcher -> history.serve(watcher, view, recordsMax));
+                work += stream.takeTurn(watcher -> history.serve(watcher, view, recordsMax));
                 turns.remove(stream.connection(), stream);
                 schedule(stream);
             }
@@ -275,9 +283,6 @@ public final class WatchHub {
         /** @param view the newest state */
         void request(WatchRequest request, View view);
 
-        /** Runs {@code next} once the earlier requests are handled, unless the stream is closed before. */
-        void afterRequests(Runnable next);
-
         /** Called when the sink accepts responses again after it returned false. */
         void onSinkReady();
 
@@ -311,6 +316,16 @@ public final class WatchHub {
     /** The revision for response headers: the last applied one, even if it is not published yet. */
     long headerRevision(View view) {
         return Math.max(published, view.revision());
+    }
+
+    /** Moves an unsynced watcher past the revisions in which it has no events, if a short search can tell them. */
+    void skipToNextEvent(Watcher watcher, View view) {
+        if (watcher.isUnsynced() && view.revision() >= published) {
+            StoredEvents.FirstEvent first = view.events(watcher.filter, watcher.nextRevision, published, 1)
+                    .findFirst(Math.max(SEARCH_VISITS_MIN, SEARCH_VISITS_MAX - searchVisitCount));
+            searchVisitCount = Math.min(SEARCH_VISITS_MAX, searchVisitCount + first.visitCount());
+            place(watcher, first.revisionMin());
+        }
     }
 
     /** Moves the watcher to the end of the list for its next revision. */

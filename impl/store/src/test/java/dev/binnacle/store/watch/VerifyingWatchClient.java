@@ -43,9 +43,6 @@ final class VerifyingWatchClient implements WatchSink {
 
     private record NoStream() implements WatchHub.Stream {
         @Override
-        public void afterRequests(Runnable next) {}
-
-        @Override
         public void request(WatchRequest request, View view) {}
 
         @Override

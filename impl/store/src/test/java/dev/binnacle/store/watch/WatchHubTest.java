@@ -27,6 +27,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class WatchHubTest {
     private static final WatchRequest.Options NO_OPTIONS = new WatchRequest.Options(false, false, false, false);
     private static final WatchRequest.Options PROGRESS = new WatchRequest.Options(false, true, false, false);
+    private static final WatchRequest.Options ONLY_DELETES = new WatchRequest.Options(false, false, true, false);
+    private static final KeyRange KEYS = new KeyRange(TestCommands.bytes("key"), TestCommands.bytes("kez"));
 
     private final KeySpace store = KeySpace.open(new MemoryBackend(), new StoreConfig(8 << 20));
     private View view = store.view();
@@ -333,6 +335,81 @@ class WatchHubTest {
 
         assertThat(catchUpCompletely()).isBetween(90, 110);
         assertThat(responses).extracting(WatchResponse::watchId).hasSize(4).startsWith(4L);
+    }
+
+    @Test
+    void a_watch_and_the_requests_after_it_are_answered_before_any_history_is_read() {
+        put("other", "v");
+        IntStream.rangeClosed(0, WatchHub.SEARCH_VISITS_MAX).forEach(key -> put("key" + key, "v"));
+
+        request(new WatchRequest.Create(1, KEYS, 2, ONLY_DELETES));
+        watch(2, "other", 3, NO_OPTIONS);
+
+        assertThat(responses)
+                .containsExactly(new WatchResponse.Created(1, 1), new WatchResponse.Created(2, view.revision()));
+    }
+
+    @Test
+    void the_requests_of_one_slice_share_their_search_for_the_first_event() {
+        IntStream.range(0, WatchHub.SEARCH_VISITS_MAX / 2).forEach(key -> put("key" + key, "v"));
+
+        IntStream.rangeClosed(1, 3).forEach(id -> request(new WatchRequest.Create(id, KEYS, 2, ONLY_DELETES)));
+        hub.catchUp(view, 1);
+        request(new WatchRequest.Create(4, KEYS, 2, ONLY_DELETES));
+
+        long newest = view.revision();
+        assertThat(responses).extracting(WatchResponse::revision).containsExactly(newest, newest, 1L, newest);
+    }
+
+    @Test
+    void a_watch_of_deletions_moves_past_any_number_of_puts_of_a_key() {
+        IntStream.range(0, 2 * WatchHub.SEARCH_VISITS_MAX).forEach(count -> put("key", "v"));
+
+        watch(1, "key", 2, ONLY_DELETES);
+
+        assertThat(responses).containsExactly(new WatchResponse.Created(1, view.revision()));
+        assertThat(hub.slowWatcherCount()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_watch_from_the_compacted_revision_gets_both_changes_of_a_key(boolean isPutFirst) {
+        put("key", "1");
+        apply(changingTwice(isPutFirst));
+        compact(3);
+
+        watch(1, "key", 3, NO_OPTIONS);
+        catchUpCompletely();
+
+        assertThat(((WatchResponse.Events) responses.get(1)).events())
+                .extracting(watched -> watched.event().isDelete())
+                .containsExactly(!isPutFirst, isPutFirst);
+    }
+
+    /** etcd keeps only the second change, and has a rule of its own for a store without keys. */
+    @Test
+    void the_first_of_two_changes_at_the_compacted_revision_counts_in_no_hash() {
+        put("key", "1");
+        apply(changingTwice(false));
+        compact(3);
+        apply(TestCommands.delete("key"));
+        int hash = view.hashKv(4).hash();
+
+        compact(4);
+
+        assertThat(view.compactionHashes().get(0).hash()).isEqualTo(hash);
+    }
+
+    private static TxnOp.Txn changingTwice(boolean isPutFirst) {
+        TxnOp put = TestCommands.put("key", "2");
+        TxnOp delete = new TxnOp.DeleteRange(KeyRange.all(), false);
+        return new TxnOp.Txn(List.of(), isPutFirst ? List.of(put, delete) : List.of(delete, put), List.of());
+    }
+
+    private void compact(long revision) {
+        apply(new Command.Compact(revision));
+        assertThat(store.compactStep(100)).isFalse();
+        view = store.view();
     }
 
     /** Returns the number of slices. */
