@@ -70,20 +70,8 @@ final class NeighbourGenerator {
                 watch(between(50, 1_000), between(300, 2_000), WATCHES_THE_RANGE);
                 habits.remove(PAUSES);
             }
-            case SLOW_WATCH -> {
-                // Without the compactions, these keys would fill the index in a container of 256 MiB twice.
-                int keyBytes = between(2_000, 3_500);
-                keys = new KeyShape(900_000 / keyBytes, keyBytes, between(1, 100), 1);
-                watch(1, between(100, 130), KEEPS_A_QUEUE, WATCHES_THE_RANGE);
-                habits.removeAll(List.of(PAUSES, RESUMES_WATCHES));
-            }
-            case RESUMED_FILTERS -> {
-                keys = new KeyShape(between(2_000, 20_000), KEY_BYTES_MIN, between(1, 100), 1);
-                connectionCount = 1;
-                watch(between(200, 400), between(200_000, 300_000), RESUMES_WATCHES, WATCHES_THE_RANGE);
-                habits.addAll(List.of(WATCHES_DELETIONS, COMPACTS));
-                habits.removeAll(List.of(PAUSES, DELETES_ITS_KEYS));
-            }
+            case SLOW_WATCH -> keepQueue();
+            case RESUMED_FILTERS -> resumeFilters();
             case LEAKED_WATCHES -> watch(between(20_000, 120_000), 1, LEAVES_AT_ONCE);
             case PAUSED_WATCHES -> {
                 keys = largeKeys(between(4, 20), 5_000_000);
@@ -121,6 +109,21 @@ final class NeighbourGenerator {
                 habits.removeAll(List.of(COMPACTS, DELETES_ITS_KEYS));
             }
         }
+    }
+
+    /** Without the compactions, these keys would fill the index in a container of 256 MiB twice. */
+    private void keepQueue() {
+        int keyBytes = between(2_000, 3_500);
+        keys = new KeyShape(900_000 / keyBytes, keyBytes, between(1, 100), 1);
+        watch(1, between(100, 130), KEEPS_A_QUEUE, WATCHES_THE_RANGE);
+        habits.removeAll(List.of(PAUSES, RESUMES_WATCHES));
+    }
+
+    private void resumeFilters() {
+        keys = new KeyShape(between(2_000, 20_000), KEY_BYTES_MIN, between(1, 100), 1);
+        connectionCount = 1;
+        watch(between(200, 400), between(200_000, 300_000), RESUMES_WATCHES, WATCHES_THE_RANGE, WATCHES_DELETIONS);
+        habits.removeAll(List.of(PAUSES, DELETES_ITS_KEYS));
     }
 
     private void watch(int count, int updates, NeighbourHabit... required) {

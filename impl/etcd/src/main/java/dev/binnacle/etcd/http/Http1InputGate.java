@@ -36,13 +36,12 @@ final class Http1InputGate extends ChannelDuplexHandler {
         if (closes) {
             own.channel().config().setAutoRead(false);
         } else {
-            own.executor()
-                    .execute(
-                            () -> { // not within the handler that has made room
-                                pass(own);
-                                own.fireChannelReadComplete();
-                                own.channel().config().setAutoRead(!isClosed);
-                            });
+            // Not within the handler that has made room.
+            own.executor().execute(() -> {
+                pass(own);
+                own.fireChannelReadComplete();
+                own.channel().config().setAutoRead(!isClosed);
+            });
         }
     }
 

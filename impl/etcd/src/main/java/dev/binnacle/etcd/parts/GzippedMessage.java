@@ -79,9 +79,10 @@ final class GzippedMessage implements PartWriter {
         call.write(Unpooled.wrappedBuffer(before, part, isLast ? end() : Unpooled.EMPTY_BUFFER), isLast, onWritten);
     }
 
+    /** The size in the prefix is unsigned. */
     private ByteBuf beginning() {
         long sizeBytes = HEADER.length + compressedBytes.sum() + EMPTY_LAST_BLOCK.length + TRAILER_BYTES;
-        return Unpooled.buffer().writeBoolean(true).writeInt((int) sizeBytes).writeBytes(HEADER); // the size is unsigned
+        return Unpooled.buffer().writeBoolean(true).writeInt((int) sizeBytes).writeBytes(HEADER);
     }
 
     private ByteBuf end() {

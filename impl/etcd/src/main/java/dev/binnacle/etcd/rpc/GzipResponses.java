@@ -33,7 +33,8 @@ public final class GzipResponses implements ServerInterceptor {
     /** gRPC compresses only for a client that says that it can decompress, and large responses must agree with it. */
     static boolean areAskedFor(Metadata headers) {
         String accepted = GZIP.equals(headers.get(ENCODING)) ? headers.get(ACCEPTED) : null;
-        return accepted != null && Stream.of(accepted.split(",", -1)).map(String::trim).anyMatch(GZIP::equals);
+        return accepted != null
+                && Stream.of(accepted.split(",", -1)).map(String::trim).anyMatch(GZIP::equals);
     }
 
     @Override

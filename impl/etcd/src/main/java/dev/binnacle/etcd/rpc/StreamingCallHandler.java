@@ -41,8 +41,7 @@ final class StreamingCallHandler<Q, R> implements ServerCallHandler<ReceivedMess
                 Objects.requireNonNull(serverCall.getAttributes().get(SharedPortNegotiator.EVENT_LOOP));
         StreamingCall<R> stream =
                 new StreamingCall<>(serverCall, eventLoop, metrics, preconditions.authenticator(), headers);
-        boolean isUnary =
-                serverCall.getMethodDescriptor().getType() == MethodType.UNARY; // a unary method that may take long
+        boolean isUnary = serverCall.getMethodDescriptor().getType() == MethodType.UNARY; // one that may take long
         Status error = preconditions.check(headers, isUnary ? "unary" : "stream", isAllowedOnLearner);
         if (error != null) {
             stream.close(error);

@@ -51,7 +51,8 @@ class CallDutiesTest {
     private static final int GZIP_TRAILER_BYTES = 8;
 
     private final boolean isDirect;
-    private final TestServer server = new TestServer(TestServer.withLimits(new ServerConfig.ServerLimits(1 << 20, 128, 1, 2)));
+    private final TestServer server =
+            new TestServer(TestServer.withLimits(new ServerConfig.ServerLimits(1 << 20, 128, 1, 2)));
     private final RawHttp2Client client = new RawHttp2Client(server.address());
     private final DefaultHttp2HeadersDecoder decoder = new DefaultHttp2HeadersDecoder();
     private final byte[] request = TestServer.rangeRequest("k").toBuilder()
@@ -130,7 +131,11 @@ class CallDutiesTest {
     }
 
     private Response receive() throws IOException, Http2Exception {
-        client.send(WINDOW_UPDATE, 0, streamId, ByteBuffer.allocate(4).putInt(1 << 30).array());
+        client.send(
+                WINDOW_UPDATE,
+                0,
+                streamId,
+                ByteBuffer.allocate(4).putInt(1 << 30).array());
         return awaitEnd();
     }
 
@@ -198,7 +203,8 @@ class CallDutiesTest {
     @Test
     void the_client_can_cancel_in_the_middle_of_the_response() throws IOException, Http2Exception {
         begin();
-        decoder.decodeHeaders(streamId, Unpooled.wrappedBuffer(client.next(HEADERS).payload()));
+        decoder.decodeHeaders(
+                streamId, Unpooled.wrappedBuffer(client.next(HEADERS).payload()));
 
         client.send(RST_STREAM, 0, streamId, new byte[] {0, 0, 0, 8});
 
@@ -225,7 +231,8 @@ class CallDutiesTest {
     @Test
     void a_stopping_server_finishes_the_response() throws IOException, Http2Exception {
         begin();
-        decoder.decodeHeaders(streamId, Unpooled.wrappedBuffer(client.next(HEADERS).payload()));
+        decoder.decodeHeaders(
+                streamId, Unpooled.wrappedBuffer(client.next(HEADERS).payload()));
         var stopped = CompletableFuture.runAsync(() -> server.etcdServer.stop(Duration.ofMinutes(1)));
         client.next(GOAWAY);
 

@@ -247,7 +247,8 @@ class LargeResponsesTest {
     @Test
     void a_watch_with_gzip_gets_large_and_small_responses_in_their_order() {
         assertThat(this.<List<WatchResponse>>assertSame(server -> {
-                    WatchClient live = new WatchClient(WatchGrpc.newStub(server.channel).withCompression("gzip"))
+                    WatchClient live = new WatchClient(
+                                    WatchGrpc.newStub(server.channel).withCompression("gzip"))
                             .create(watch -> watch.setKey(ALL.getKey())
                                     .setRangeEnd(ALL.getRangeEnd())
                                     .setPrevKv(true));

@@ -96,8 +96,7 @@ public final class RevisionCompactor implements StoreObserver {
 
     /** Succeeds once all records that are superseded at {@code revision} are removed. Any thread. */
     public void await(long revision, ResponseCallback<Boolean> callback) {
-        // The compaction is applied, so "too many requests" would wrongly tell the client that its request had no
-        // effect.
+        // The compaction is applied, so "too many requests" would wrongly say that the request had no effect.
         boolean isQueued = store.tryExecute(agent -> {
             if (waiters.add(new CompactionWaiter(revision, callback), clock.nowNs() + WaitingList.FOREVER_NS)
                     == WaitingList.FULL) {

@@ -163,6 +163,8 @@ class MemoryOptionsTest {
         ProcessBuilder shell = new ProcessBuilder("/bin/sh", "-euc", script, "" + SCRIPT);
         shell.environment().put("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC");
 
-        assertThat(shell.start().getInputStream()).asString(StandardCharsets.UTF_8).contains("-Xmx96m");
+        assertThat(shell.start().getInputStream())
+                .asString(StandardCharsets.UTF_8)
+                .contains("-Xmx96m");
     }
 }
