@@ -46,7 +46,7 @@ enum Layer {
     private List<Layer> dependencies() {
         return switch (this) {
             case STORE -> List.of(STATEMACHINE);
-            case REPLICATION -> List.of(CLI, RAFT, STATEMACHINE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, TRANSPORT);
+            case REPLICATION -> List.of(RAFT, STATEMACHINE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, TRANSPORT);
             case NOTICES, CLI, LOCAL, RAFT, STATEMACHINE, HISTORY, TLS, DIAGNOSIS -> List.of();
             case SPEC -> List.of(CLI, RAFT);
             case REPORTS -> List.of(CLI);
