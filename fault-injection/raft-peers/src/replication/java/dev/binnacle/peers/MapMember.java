@@ -4,39 +4,21 @@ import dev.binnacle.config.MemoryLimits;
 import dev.binnacle.replication.Application;
 import dev.binnacle.replication.ClientPort;
 import dev.binnacle.replication.Member;
-import dev.binnacle.replication.PeerPorts;
 import dev.binnacle.replication.Replica;
-import dev.binnacle.replication.ReplicaEnvironment;
 import dev.binnacle.replication.Service;
 import dev.binnacle.replication.config.ClusterState;
 import dev.binnacle.replication.config.MemberPaths;
 import dev.binnacle.replication.config.ReplicaConfig;
-import dev.binnacle.replication.config.ReplicaLimits;
 import dev.binnacle.replication.config.StartException;
-import dev.binnacle.replication.consensus.agent.CoreFactory;
-import dev.binnacle.replication.peer.RejectingHandler;
-import dev.binnacle.replication.runtime.Clock;
-import dev.binnacle.replication.runtime.Scheduler;
-import dev.binnacle.replication.system.SystemClock;
-import dev.binnacle.replication.system.ThreadScheduler;
-import dev.binnacle.replication.system.TraceFile;
+import dev.binnacle.replication.onefile.ImageFiles;
+import dev.binnacle.replication.onefile.PlainEnvironment;
 import dev.binnacle.statemachine.metrics.MetricFactory;
-import dev.binnacle.transport.PeerHandler;
-import dev.binnacle.transport.Transport;
-import dev.binnacle.transport.TransportConfig;
-import dev.binnacle.transport.netty.PeerTransport;
-import dev.binnacle.wal.format.WalIdentity;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 
 /** A member of {@link BinnacleRaft}. Its timeouts and limits are the defaults of Binnacle's server. */
 public final class MapMember implements Application<MapState> {
@@ -46,53 +28,13 @@ public final class MapMember implements Application<MapState> {
         this.member = member;
     }
 
-    private record Environment(
-            Clock clock,
-            Scheduler scheduler,
-            PeerPorts network,
-            MapFiles files,
-            RandomGenerator random,
-            ReplicaLimits limits,
-            CoreFactory coreFactory)
-            implements ReplicaEnvironment<MapState> {}
-
-    private record Sockets(ReplicaConfig config) implements PeerPorts {
-        @Override
-        public CompletionStage<ReplicaConfig> discoverMembers() {
-            return CompletableFuture.completedFuture(config);
-        }
-
-        @Override
-        public Transport openPeerPort(WalIdentity identity, PeerHandler handler) {
-            return open(
-                    TransportConfig.withoutTls(identity.memberId(), identity.clusterId(), config.peerUrls()), handler);
-        }
-
-        @Override
-        public Transport openPeerClient() {
-            return open(TransportConfig.withoutTls(0, 0, List.of()), new RejectingHandler());
-        }
-
-        private static Transport open(TransportConfig settings, PeerHandler handler) {
-            try {
-                return PeerTransport.start(settings, handler);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-    }
-
     public static void main(String[] arguments) throws IOException, StartException {
         LibraryMember member = new LibraryMember(arguments);
         ReplicaConfig config = configOf(member);
-        Environment environment = new Environment(
-                new SystemClock(),
-                new ThreadScheduler(),
-                new Sockets(config),
-                new MapFiles(config.paths(), member),
-                new SecureRandom(),
-                MemoryLimits.ofHeap(Runtime.getRuntime().maxMemory()).replica(),
-                TraceFile.open());
+        var environment = new PlainEnvironment<>(
+                config,
+                new ImageFiles<MapState>(config.paths(), files -> new MapState(member, files)),
+                MemoryLimits.ofHeap(Runtime.getRuntime().maxMemory()).replica());
         Member<?> running = Member.start(config, environment, new MapMember(member), new Member.Listener() {});
         System.exit(running.termination().toCompletableFuture().join().exitCode());
     }

@@ -1,5 +1,8 @@
 package dev.binnacle.peers;
 
+import dev.binnacle.replication.onefile.Image;
+import dev.binnacle.replication.onefile.ImageFiles;
+import dev.binnacle.replication.onefile.ImageSnapshots;
 import dev.binnacle.statemachine.StateMachine;
 import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.statemachine.members.MemberTable;
@@ -22,8 +25,8 @@ import java.util.concurrent.Executors;
  */
 final class MapState implements StateMachine<Boolean>, DurableState {
     private final LibraryMember member;
-    private final MapFiles files;
-    private final MapSnapshots.Receiver receiver = new MapSnapshots.Receiver();
+    private final ImageFiles<MapState> files;
+    private final ImageSnapshots.Receiver receiver = new ImageSnapshots.Receiver();
     private final Executor writer = Executors.newSingleThreadExecutor(task -> new Thread(task, "map-file"));
     private final CompletableFuture<BackendException> failure = new CompletableFuture<>();
     private long lastIndex;
@@ -31,13 +34,13 @@ final class MapState implements StateMachine<Boolean>, DurableState {
     private MemberTable members;
     private volatile boolean hasClientWrites;
 
-    MapState(LibraryMember member, MapFiles files) {
+    MapState(LibraryMember member, ImageFiles<MapState> files) {
         this.member = member;
         this.files = files;
         replaceBy(files.load());
     }
 
-    private void replaceBy(MapImage image) {
+    private void replaceBy(Image image) {
         lastIndex = image.applied().index();
         lastTerm = image.applied().term();
         members = image.applied().table();
@@ -46,8 +49,8 @@ final class MapState implements StateMachine<Boolean>, DurableState {
         publish();
     }
 
-    private MapImage image() {
-        return new MapImage(applied(), List.copyOf(member.entries.values()));
+    private Image image() {
+        return new Image(applied(), List.copyOf(member.entries.values()));
     }
 
     @Override
@@ -90,11 +93,11 @@ final class MapState implements StateMachine<Boolean>, DurableState {
 
     @Override
     public CompletableFuture<Long> flushAsync() {
-        MapImage image = image();
+        Image image = image();
         return CompletableFuture.supplyAsync(() -> store(image), writer);
     }
 
-    private long store(MapImage image) {
+    private long store(Image image) {
         try {
             files.store(image);
             return image.applied().index();
@@ -116,7 +119,7 @@ final class MapState implements StateMachine<Boolean>, DurableState {
 
     @Override
     public CompletableFuture<CopyStream> openSnapshot(byte[] header) {
-        return CompletableFuture.completedFuture(new MapSnapshots.Copy(image(), header));
+        return CompletableFuture.completedFuture(new ImageSnapshots.Copy(image(), header));
     }
 
     @Override

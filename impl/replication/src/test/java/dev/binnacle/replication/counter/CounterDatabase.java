@@ -1,31 +1,38 @@
 package dev.binnacle.replication.counter;
 
+import dev.binnacle.replication.onefile.Image;
+import dev.binnacle.replication.onefile.ImageFiles;
+import dev.binnacle.replication.onefile.ImageSnapshots;
 import dev.binnacle.statemachine.storage.AppliedState;
 import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.statemachine.storage.CopyStream;
 import dev.binnacle.statemachine.storage.DurableState;
 import dev.binnacle.statemachine.storage.SnapshotReceiver;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Keeps a counter in memory, and replaces its one file at each flush. */
 final class CounterDatabase implements DurableState {
-    private final CounterFiles files;
-    private final CounterSnapshots.Receiver receiver = new CounterSnapshots.Receiver();
-    private CounterState state;
+    private final ImageFiles<CounterDatabase> files;
+    private final ImageSnapshots.Receiver receiver = new ImageSnapshots.Receiver();
+    private Image state;
 
-    CounterDatabase(CounterFiles files) {
+    CounterDatabase(ImageFiles<CounterDatabase> files) {
         this.files = files;
         this.state = files.load();
     }
 
     long value() {
-        return state.value();
+        return state.entries().isEmpty()
+                ? 0
+                : Long.parseLong(new String(state.entries().get(0), StandardCharsets.UTF_8));
     }
 
     void set(AppliedState applied, long value) {
-        state = new CounterState(applied, value);
+        state = new Image(applied, List.of(Long.toString(value).getBytes(StandardCharsets.UTF_8)));
     }
 
     void takeReceived() {
@@ -57,7 +64,7 @@ final class CounterDatabase implements DurableState {
 
     @Override
     public CompletableFuture<CopyStream> openSnapshot(byte[] header) {
-        return CompletableFuture.completedFuture(new CounterSnapshots.Copy(state, header));
+        return CompletableFuture.completedFuture(new ImageSnapshots.Copy(state, header));
     }
 
     @Override
@@ -67,12 +74,12 @@ final class CounterDatabase implements DurableState {
 
     @Override
     public boolean hasContents() {
-        return state.value() > 0;
+        return value() > 0;
     }
 
     @Override
     public long contentHash() {
-        return 2L * Objects.hash(state.applied().index(), state.applied().term(), state.value()) + 1;
+        return 2L * Objects.hash(state.applied().index(), state.applied().term(), value()) + 1;
     }
 
     @Override

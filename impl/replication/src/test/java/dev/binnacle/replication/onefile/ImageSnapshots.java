@@ -1,4 +1,4 @@
-package dev.binnacle.replication.counter;
+package dev.binnacle.replication.onefile;
 
 import dev.binnacle.statemachine.storage.CopyStream;
 import dev.binnacle.statemachine.storage.LogPosition;
@@ -10,16 +10,16 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Sends and receives a counter in memory, as the length of the header, the header and the state. */
-final class CounterSnapshots {
-    private CounterSnapshots() {}
+/** Sends and receives an image in memory, as the length of the header, the header and the state. */
+public final class ImageSnapshots {
+    private ImageSnapshots() {}
 
-    static final class Copy extends CopyStream {
-        private final CounterState state;
+    public static final class Copy extends CopyStream {
+        private final Image state;
         private final ByteArrayInputStream bytes;
         private final int sizeBytes;
 
-        Copy(CounterState state, byte[] header) {
+        public Copy(Image state, byte[] header) {
             byte[] encoded = state.encode();
             this.state = state;
             this.sizeBytes = Integer.BYTES + header.length + encoded.length;
@@ -59,11 +59,11 @@ final class CounterSnapshots {
         public void close() {}
     }
 
-    static final class Receiver implements SnapshotReceiver {
+    public static final class Receiver implements SnapshotReceiver {
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        private volatile CounterState finished = CounterState.EMPTY;
+        private volatile Image finished = Image.EMPTY;
 
-        CounterState finished() {
+        public Image finished() {
             return finished;
         }
 
@@ -96,7 +96,7 @@ final class CounterSnapshots {
         @Override
         public ReceivedSnapshot finish() {
             byte[] all = bytes.toByteArray();
-            finished = CounterState.decode(Arrays.copyOfRange(all, endOfHeader(all), all.length));
+            finished = Image.decode(all, endOfHeader(all));
             return finished::position;
         }
 

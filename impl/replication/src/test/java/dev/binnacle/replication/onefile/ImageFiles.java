@@ -1,4 +1,4 @@
-package dev.binnacle.peers;
+package dev.binnacle.replication.onefile;
 
 import dev.binnacle.replication.config.MemberPaths;
 import dev.binnacle.replication.disk.DatabaseNames;
@@ -6,37 +6,39 @@ import dev.binnacle.replication.disk.DiskFiles;
 import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.storage.BackendException;
+import dev.binnacle.statemachine.storage.DurableState;
 import dev.binnacle.statemachine.storage.LogPosition;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** A data dir whose database is the one file of the map. */
-final class MapFiles extends DiskFiles<MapState> {
-    private final LibraryMember member;
+/** A data dir whose database is the one file of an image. */
+public final class ImageFiles<D extends DurableState> extends DiskFiles<D> {
+    private final Function<ImageFiles<D>, D> opener;
     private final Path directory;
     private final Path file;
     private final Path unfinished;
 
-    MapFiles(MemberPaths paths, LibraryMember member) {
-        super(paths, new DatabaseNames(Pattern.compile("map"), Pattern.compile("map\\.new")));
-        this.member = member;
+    public ImageFiles(MemberPaths paths, Function<ImageFiles<D>, D> opener) {
+        super(paths, new DatabaseNames(Pattern.compile("image"), Pattern.compile("image\\.new")));
+        this.opener = opener;
         this.directory = paths.database();
-        this.file = directory.resolve("map");
-        this.unfinished = directory.resolve("map.new");
+        this.file = directory.resolve("image");
+        this.unfinished = directory.resolve("image.new");
     }
 
-    MapImage load() {
+    public Image load() {
         try {
-            return DurableFiles.exists(file) ? MapImage.decode(Files.readAllBytes(file), 0) : MapImage.EMPTY;
+            return DurableFiles.exists(file) ? Image.decode(Files.readAllBytes(file), 0) : Image.EMPTY;
         } catch (IOException e) {
             throw new BackendException("cannot read " + file, e);
         }
     }
 
-    void store(MapImage state) {
+    public void store(Image state) {
         try {
             DurableFiles.DISK.force(Files.write(unfinished, state.encode()));
             DurableFiles.DISK.rename(unfinished, file);
@@ -47,8 +49,8 @@ final class MapFiles extends DiskFiles<MapState> {
     }
 
     @Override
-    public MapState openDatabase() {
-        return new MapState(member, this);
+    public D openDatabase() {
+        return opener.apply(this);
     }
 
     @Override

@@ -1,4 +1,4 @@
-package dev.binnacle.peers;
+package dev.binnacle.replication.onefile;
 
 import dev.binnacle.statemachine.codec.CommandReader;
 import dev.binnacle.statemachine.codec.CommandWriter;
@@ -8,15 +8,15 @@ import dev.binnacle.statemachine.storage.LogPosition;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The map at one position of the log. The same bytes are its file and its snapshot. */
-record MapImage(AppliedState applied, List<byte[]> entries) {
-    static final MapImage EMPTY = new MapImage(AppliedState.EMPTY, List.of());
+/** A state at one position of the log. The same bytes are its file and its snapshot. */
+public record Image(AppliedState applied, List<byte[]> entries) {
+    public static final Image EMPTY = new Image(AppliedState.EMPTY, List.of());
 
-    LogPosition position() {
+    public LogPosition position() {
         return new LogPosition(applied.index(), applied.term());
     }
 
-    byte[] encode() {
+    public byte[] encode() {
         return CommandWriter.write(out -> {
             out.number(applied.index())
                     .number(applied.term())
@@ -26,9 +26,9 @@ record MapImage(AppliedState applied, List<byte[]> entries) {
         });
     }
 
-    static MapImage decode(byte[] bytes, int offset) {
+    public static Image decode(byte[] bytes, int offset) {
         CommandReader in = new CommandReader(bytes, offset);
         AppliedState applied = new AppliedState(in.number(), in.number(), MemberCodec.decodeTable(in.bytes()));
-        return new MapImage(applied, Stream.generate(in::bytes).limit(in.number()).toList());
+        return new Image(applied, Stream.generate(in::bytes).limit(in.number()).toList());
     }
 }
