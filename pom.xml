@@ -44,6 +44,7 @@
     <module>impl/simulation</module>
     <module>impl/mutation</module>
     <module>reports</module>
+    <module>harness</module>
     <module>fault-injection</module>
     <module>impl/testing</module>
     <module>impl/system-tests</module>
@@ -241,6 +242,11 @@
       <dependency>
         <groupId>dev.binnacle</groupId>
         <artifactId>binnacle-linearizability-checker</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.binnacle</groupId>
+        <artifactId>binnacle-harness</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

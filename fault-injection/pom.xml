@@ -37,14 +37,11 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-simulation</artifactId>
-      <exclusions>
-        <!-- Campaigns log nothing. -->
-        <exclusion>
-          <groupId>ch.qos.logback</groupId>
-          <artifactId>logback-classic</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>binnacle-harness</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-backup</artifactId>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>

@@ -24,7 +24,7 @@
     <!-- What is provided goes only into lib/tools of the archives: campaign, bench, report and simulate. -->
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-fault-injection</artifactId>
+      <artifactId>binnacle-simulation</artifactId>
       <scope>provided</scope>
       <exclusions>
         <exclusion>
@@ -32,6 +32,13 @@
           <groupId>org.ow2.asm</groupId>
           <artifactId>asm-tree</artifactId>
         </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-fault-injection</artifactId>
+      <scope>provided</scope>
+      <exclusions>
         <exclusion>
           <groupId>org.testcontainers</groupId>
           <artifactId>testcontainers</artifactId>

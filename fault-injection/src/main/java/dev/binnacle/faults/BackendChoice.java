@@ -1,8 +1,8 @@
 package dev.binnacle.faults;
 
-import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.injection.BackupTargetFault;
 import dev.binnacle.faults.injection.FaultParser;
+import dev.binnacle.harness.host.Capability;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;

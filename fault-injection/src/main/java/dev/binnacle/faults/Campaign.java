@@ -3,13 +3,12 @@ package dev.binnacle.faults;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.faults.cluster.ContainerBackend;
 import dev.binnacle.faults.cluster.SystemUnderTest;
-import dev.binnacle.faults.host.ClusterReservation;
 import dev.binnacle.faults.injection.BuildChanges;
-import dev.binnacle.faults.neighbour.NeighbourKind;
-import dev.binnacle.faults.nemesis.FaultRecord;
 import dev.binnacle.faults.nemesis.SwarmScenarioGenerator;
 import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.faults.store.TextFile;
+import dev.binnacle.harness.host.ClusterReservation;
+import dev.binnacle.harness.nemesis.FaultRecord;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import java.io.IOException;
@@ -89,20 +88,6 @@ final class Campaign {
             throw new IllegalArgumentException("--runs must be at least 1");
         }
         removeLeftovers();
-        if (options.backend().equals(TestEnvironment.SIMULATION) && store == null) {
-            String reason = TestEnvironment.unavailableReason(TestEnvironment.SIMULATION);
-            if (!reason.isEmpty()) {
-                throw new IOException("backend simulation is not available here: " + reason);
-            }
-            if (!options.system().equals("binnacle")
-                    || options.scenario() != null
-                    || !NeighbourKind.of(options.workloads()).isEmpty()) {
-                throw new IllegalArgumentException(
-                        "the backend simulation runs only Binnacle, and no scenario files or generated clients; use --backend"
-                                + " proxy or netns");
-            }
-            return new SimulatedCampaign(out).run(options.seedOrElse(1), options.runs());
-        }
         BackendChoice.Choice choice =
                 BackendChoice.choose(options.backend(), TestEnvironment::unavailableReason, backend -> {
                     TestEnvironment candidate = environment(backend);
@@ -191,10 +176,11 @@ final class Campaign {
     }
 
     private TestEnvironment environment(String backend) throws IOException {
+        if (backend.equals(TestEnvironment.SIMULATION)) {
+            throw new IllegalArgumentException("the backend simulation runs only Binnacle, and no tasks, scenario files"
+                    + " or generated clients; use --backend proxy or netns");
+        }
         if (store != null) {
-            if (backend.equals(TestEnvironment.SIMULATION)) {
-                throw new IllegalArgumentException("--store needs the backend netns or proxy");
-            }
             return new TestEnvironment(
                     SystemUnderTest.of(store, options.memberFlags(), backend.equals("proxy")),
                     backend,

@@ -1,7 +1,7 @@
 package dev.binnacle.faults;
 
 import dev.binnacle.faults.cluster.SystemUnderTest;
-import dev.binnacle.faults.injection.ScenarioDuration;
+import dev.binnacle.faults.injection.FaultParser;
 import dev.binnacle.faults.neighbour.NeighbourKind;
 import dev.binnacle.faults.nemesis.UpgradeScenarioGenerator;
 import dev.binnacle.faults.store.StoreFile;
@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -171,7 +172,7 @@ final class CampaignOptions {
         if (durationNs != null) {
             return durationNs;
         }
-        return previous == null ? ScenarioDuration.parseNs("30s") : UpgradeScenarioGenerator.DURATION_NS;
+        return previous == null ? TimeUnit.SECONDS.toNanos(30) : UpgradeScenarioGenerator.DURATION_NS;
     }
 
     @Nullable
@@ -279,7 +280,7 @@ final class CampaignOptions {
         @Override
         public Task convert(String name) {
             return switch (name) {
-                case "known-issues", "weak-spots" -> Task.KNOWN_ISSUES; // weak-spots is the former name
+                case "known-issues" -> Task.KNOWN_ISSUES;
                 case "default" -> Task.DEFAULT;
                 case "doctor" -> Task.DOCTOR;
                 case "clean" -> Task.CLEAN;
@@ -294,7 +295,7 @@ final class CampaignOptions {
     private static final class DurationConverter implements ITypeConverter<Long> {
         @Override
         public Long convert(String text) {
-            return converted(() -> ScenarioDuration.parseNs(text));
+            return converted(() -> FaultParser.parseDurationNs(text));
         }
     }
 

@@ -1,17 +1,17 @@
 package dev.binnacle.faults;
 
-import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.injection.BackupTargetFault;
 import dev.binnacle.faults.injection.BuildChanges;
 import dev.binnacle.faults.neighbour.NeighbourKind;
 import dev.binnacle.faults.nemesis.CampaignScenario;
 import dev.binnacle.faults.nemesis.ScenarioParser;
-import dev.binnacle.faults.nemesis.ScheduledFault;
 import dev.binnacle.faults.nemesis.SwarmScenarioGenerator;
 import dev.binnacle.faults.nemesis.UpgradeScenarioGenerator;
 import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.faults.store.TextFile;
 import dev.binnacle.faults.workload.Workloads;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.nemesis.ScheduledFault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

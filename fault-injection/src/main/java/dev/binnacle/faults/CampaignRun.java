@@ -11,30 +11,30 @@ import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.cluster.CampaignClusterConfig;
 import dev.binnacle.faults.cluster.ClusterBackend;
 import dev.binnacle.faults.cluster.SystemUnderTest;
-import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.host.Checkout;
-import dev.binnacle.faults.host.ClusterReservation;
-import dev.binnacle.faults.host.HostCapabilities;
 import dev.binnacle.faults.injection.BackupTargetFault;
-import dev.binnacle.faults.injection.FaultContext;
 import dev.binnacle.faults.injection.FaultKinds;
 import dev.binnacle.faults.injection.FaultParser;
 import dev.binnacle.faults.liveness.LockHandover;
 import dev.binnacle.faults.liveness.TimeLimit;
+import dev.binnacle.faults.nemesis.CampaignNemesis;
 import dev.binnacle.faults.nemesis.CampaignScenario;
-import dev.binnacle.faults.nemesis.FaultRecord;
-import dev.binnacle.faults.nemesis.Nemesis;
 import dev.binnacle.faults.recording.HistoryRecorder;
 import dev.binnacle.faults.recording.LeaseEvent;
 import dev.binnacle.faults.recording.OperationStatistics;
 import dev.binnacle.faults.recording.RecordedClient;
-import dev.binnacle.faults.recording.RunClock;
 import dev.binnacle.faults.store.StoreApi;
 import dev.binnacle.faults.workload.HistoryWatcher;
 import dev.binnacle.faults.workload.ServiceProbe;
 import dev.binnacle.faults.workload.Workload;
 import dev.binnacle.faults.workload.WorkloadRunner;
 import dev.binnacle.faults.workload.Workloads;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.host.ClusterReservation;
+import dev.binnacle.harness.host.HostCapabilities;
+import dev.binnacle.harness.injection.FaultContext;
+import dev.binnacle.harness.nemesis.FaultRecord;
+import dev.binnacle.harness.nemesis.RunClock;
 import dev.binnacle.history.MalformedHistoryException;
 import dev.binnacle.reports.run.OutcomeCounts;
 import dev.binnacle.reports.run.RunVerdict;
@@ -73,7 +73,7 @@ final class CampaignRun {
     private final ServiceProbe probe = new ServiceProbe();
     private final List<String> harnessErrors = new ArrayList<>();
     private RecordedClient.@Nullable MemberDirectory serving; // the members that served after the faults
-    private volatile @Nullable Nemesis nemesis;
+    private volatile @Nullable CampaignNemesis nemesis;
     private volatile @Nullable LeaderPoller leaderPoller;
     private volatile @Nullable RunClock clock;
 
@@ -114,7 +114,7 @@ final class CampaignRun {
             return neighbourRun.progress();
         }
         RunClock startedClock = clock;
-        Nemesis activeNemesis = nemesis;
+        CampaignNemesis activeNemesis = nemesis;
         LeaderPoller currentPoller = leaderPoller;
         if (startedClock == null) {
             return "starting " + scenario.memberCount() + " members";
@@ -283,7 +283,7 @@ final class CampaignRun {
     private void checkMembers(
             CampaignCluster cluster, List<String> initialMembers, Path logs, List<ValidatorResult> results)
             throws IOException {
-        Nemesis finished = Objects.requireNonNull(nemesis);
+        CampaignNemesis finished = Objects.requireNonNull(nemesis);
         var failures = new MemberFailureChecks(
                 finished.faultRecords(), environment.system().promisesHealing());
         boolean hasHarmedCluster = !finished.healingErrors().isEmpty();
@@ -337,8 +337,10 @@ final class CampaignRun {
                 RecordedClient adminClient = new RecordedClient(recorder, members, "admin", 0, scenario.seed());
                 WorkloadRunner runner = new WorkloadRunner(recorder, scenario.stepsPerSecond())) {
             leaderPoller = poller;
-            FaultContext context = new FaultContext(cluster, adminClient, poller::leader, new Random(scenario.seed()));
-            Nemesis activeNemesis = new Nemesis(context, runClock, missing);
+            cluster.recordFaultRequestsWith(adminClient);
+            FaultContext<CampaignCluster> context =
+                    new FaultContext<>(cluster, poller::leader, new Random(scenario.seed()));
+            CampaignNemesis activeNemesis = new CampaignNemesis(context, runClock, missing);
             nemesis = activeNemesis;
             List<String> firstMembers = cluster.members();
 
@@ -374,7 +376,7 @@ final class CampaignRun {
         return results;
     }
 
-    private List<ValidatorResult> checkMinorityFaults(List<String> firstMembers, Nemesis finished) {
+    private List<ValidatorResult> checkMinorityFaults(List<String> firstMembers, CampaignNemesis finished) {
         List<ValidatorResult> results = new ArrayList<>();
         if (workloads.contains(probe)) {
             var checks = new MinorityFaultChecks(firstMembers, finished.faultRecords(), probe.served());

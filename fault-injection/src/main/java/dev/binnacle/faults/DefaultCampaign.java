@@ -1,10 +1,10 @@
 package dev.binnacle.faults;
 
-import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.injection.FaultParser;
 import dev.binnacle.faults.nemesis.CampaignScenario;
 import dev.binnacle.faults.nemesis.ScenarioParser;
-import dev.binnacle.faults.nemesis.ScheduledFault;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.nemesis.ScheduledFault;
 import java.util.List;
 import java.util.Set;
 

@@ -8,8 +8,8 @@ import dev.binnacle.faults.checks.LaterWritesCheck;
 import dev.binnacle.faults.checks.RunChecks;
 import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.host.MachineLoad;
-import dev.binnacle.faults.injection.TargetSelector;
-import dev.binnacle.faults.recording.RunClock;
+import dev.binnacle.harness.injection.TargetSelector;
+import dev.binnacle.harness.nemesis.RunClock;
 import dev.binnacle.local.Directories;
 import dev.binnacle.local.Shell;
 import dev.binnacle.reports.run.RunVerdict;
@@ -86,7 +86,7 @@ final class DisksGoBackPhase {
     /** A stopped process leaves what a snapshot of its volume would have. */
     private void copy(String member) throws IOException {
         steps.add("copy " + member);
-        cluster.signal("STOP", List.of(member));
+        cluster.stopAtOnce(List.of(member));
         try {
             clock.waitMs(POLL_INTERVAL_MS); // for the system calls that are under way
             Shell.run(
@@ -95,7 +95,7 @@ final class DisksGoBackPhase {
                     cluster.volume(member).dataDirectory().toString(),
                     copyOf(member).toString());
         } finally {
-            cluster.signal("CONT", List.of(member));
+            cluster.continueAtOnce(List.of(member));
         }
     }
 

@@ -1,7 +1,7 @@
 package dev.binnacle.faults;
 
-import dev.binnacle.faults.host.Capability;
-import dev.binnacle.faults.host.HostCapabilities;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.host.HostCapabilities;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.binnacle.faults;
 import dev.binnacle.etcd.api.StatusResponse;
 import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.cluster.MemberBuilds;
-import dev.binnacle.faults.recording.RunClock;
+import dev.binnacle.harness.nemesis.RunClock;
 import dev.binnacle.reports.run.TimelineSample;
 import java.util.ArrayList;
 import java.util.HashMap;

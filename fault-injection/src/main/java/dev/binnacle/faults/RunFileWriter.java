@@ -1,13 +1,18 @@
 package dev.binnacle.faults;
 
-import dev.binnacle.faults.host.Capability;
-import dev.binnacle.faults.host.HostCapabilities;
 import dev.binnacle.faults.nemesis.CampaignScenario;
-import dev.binnacle.faults.nemesis.FaultRecord;
 import dev.binnacle.faults.recording.OperationStatistics;
+import dev.binnacle.harness.cluster.Verification;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.host.HostCapabilities;
+import dev.binnacle.harness.nemesis.FaultRecord;
 import dev.binnacle.local.Shell;
 import dev.binnacle.reports.run.Activity;
 import dev.binnacle.reports.run.FaultPlan;
+import dev.binnacle.reports.run.InjectedFault;
+import dev.binnacle.reports.run.InjectedFault.FaultSpan;
+import dev.binnacle.reports.run.InjectedFault.FaultTarget;
+import dev.binnacle.reports.run.InjectedFault.FaultVerification;
 import dev.binnacle.reports.run.LatencyHistogram;
 import dev.binnacle.reports.run.RunEnvironment;
 import dev.binnacle.reports.run.RunEnvironment.CapabilityStatus;
@@ -63,7 +68,7 @@ final class RunFileWriter {
         try (RunWriter writer = RunWriter.create(directory)) {
             for (FaultRecord each : findings.faultRecords()) {
                 if (each.isInjected()) {
-                    writer.fault(each.toInjectedFault());
+                    writer.fault(toInjectedFault(each));
                 }
             }
             for (TimelineSample sample : samples(statistics, leaderChanges)) {
@@ -142,5 +147,29 @@ final class RunFileWriter {
         List<FaultPlan.SkippedFault> skipped = new ArrayList<>();
         reasons.forEach((fault, reason) -> skipped.add(new FaultPlan.SkippedFault(fault, reason)));
         return new FaultPlan(List.copyOf(planned), skipped, List.of());
+    }
+
+    /** Converts the record of an injected fault for the run directory. */
+    private static InjectedFault toInjectedFault(FaultRecord fault) {
+        FaultRecord.AffectedTargets affected = fault.affected();
+        List<FaultTarget> targets = new ArrayList<>();
+        for (int i = 0; i < affected.targets().size(); i++) {
+            targets.add(
+                    new FaultTarget(affected.targets().get(i), affected.roles().get(i)));
+        }
+        boolean isHealed = fault.healedNs() >= 0;
+        Verification injected = fault.verifications().injected();
+        Verification healed = fault.verifications().healed();
+        return new InjectedFault(
+                affected.fault(),
+                fault.scheduled().toString(),
+                targets,
+                new FaultSpan(fault.injectedNs(), isHealed ? (Long) fault.healedNs() : null),
+                injected == null ? new FaultVerification(false, "not checked") : convert(injected),
+                isHealed && healed != null ? convert(healed) : null);
+    }
+
+    private static FaultVerification convert(Verification verification) {
+        return new FaultVerification(verification.isVerified(), verification.evidence());
     }
 }

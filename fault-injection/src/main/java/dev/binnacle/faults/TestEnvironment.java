@@ -5,11 +5,11 @@ import dev.binnacle.faults.cluster.ContainerBackend;
 import dev.binnacle.faults.cluster.NetnsBackend;
 import dev.binnacle.faults.cluster.ProxyBackend;
 import dev.binnacle.faults.cluster.SystemUnderTest;
-import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.host.Checkout;
-import dev.binnacle.faults.host.ClusterReservation;
-import dev.binnacle.faults.host.HostCapabilities;
 import dev.binnacle.faults.store.StoreFile;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.host.ClusterReservation;
+import dev.binnacle.harness.host.HostCapabilities;
 import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -40,7 +40,7 @@ record TestEnvironment(
         this(system, backend, checkout, null, 0);
     }
 
-    /** The deterministic simulation, which has seeds but no scenarios. */
+    /** The launchers run {@code simulate} for this backend, unless the options ask for more than it can do. */
     static final String SIMULATION = "simulation";
 
     /** The values of {@code --backend}; {@code auto} is left to {@link BackendChoice}. */
@@ -48,7 +48,7 @@ record TestEnvironment(
 
     /** Returns the reason why a backend is not available, or an empty string. */
     static String unavailableReason(String backend) {
-        if (Checkout.isArchive() && List.of("testcontainers", SIMULATION).contains(backend)) {
+        if (Checkout.isArchive() && backend.equals("testcontainers")) {
             return "it needs a checkout";
         }
         return switch (backend) {

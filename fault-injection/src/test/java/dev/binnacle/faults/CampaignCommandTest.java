@@ -2,6 +2,7 @@ package dev.binnacle.faults;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.cli.Main;
 import dev.binnacle.faults.CampaignOptions.Task;
@@ -58,11 +59,15 @@ class CampaignCommandTest {
     }
 
     @Test
-    void former_names_are_accepted() {
-        assertThat(parse("weak-spots").task()).isEqualTo(Task.KNOWN_ISSUES);
-        assertThat(parse("--seed", "1", "weak-spots").task()).isEqualTo(Task.KNOWN_ISSUES);
-        assertThat(parse("--workloads", "stale,stale-sold-as-fresh").workloads())
-                .containsExactly("serializable", "serializable-as-linearizable");
+    void a_task_may_follow_the_options() {
+        assertThat(parse("--seed", "1", "known-issues").task()).isEqualTo(Task.KNOWN_ISSUES);
+    }
+
+    @Test
+    void a_duration_is_written_as_in_go_and_is_not_negative() {
+        assertThat(parse("--duration", "1m30s").durationNs()).isEqualTo(90_000_000_000L);
+        assertThat(parse("--duration", "1.5s").durationNs()).isEqualTo(1_500_000_000L);
+        assertThatThrownBy(() -> parse("--duration=-5s")).hasMessageContaining("'-5s' is not a duration");
     }
 
     @ParameterizedTest

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.faults.cluster.SystemUnderTest;
-import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.nemesis.CampaignScenario;
 import dev.binnacle.faults.nemesis.ScenarioParser;
-import dev.binnacle.faults.nemesis.ScheduledFault;
 import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.faults.workload.Workloads;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.nemesis.ScheduledFault;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package dev.binnacle.faults.checks;
 
 import dev.binnacle.faults.injection.FaultKinds;
-import dev.binnacle.faults.nemesis.FaultRecord;
+import dev.binnacle.harness.nemesis.FaultRecord;
 import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;

@@ -1,13 +1,13 @@
 package dev.binnacle.faults.checks;
 
 import dev.binnacle.faults.injection.FaultKinds;
-import dev.binnacle.faults.nemesis.FaultRecord;
-import dev.binnacle.faults.nemesis.ScheduledFault;
 import dev.binnacle.faults.nemesis.SelfHealing;
 import dev.binnacle.faults.workload.ServiceProbe;
 import dev.binnacle.faults.workload.ServiceProbe.EndedLease;
 import dev.binnacle.faults.workload.ServiceProbe.RequestKind;
 import dev.binnacle.faults.workload.ServiceProbe.ServedRequest;
+import dev.binnacle.harness.nemesis.FaultRecord;
+import dev.binnacle.harness.nemesis.ScheduledFault;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import java.util.ArrayList;

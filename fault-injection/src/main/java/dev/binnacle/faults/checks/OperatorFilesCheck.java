@@ -5,7 +5,7 @@ import static java.nio.file.StandardOpenOption.SYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.binnacle.faults.cluster.CampaignCluster;
-import dev.binnacle.faults.nemesis.FaultRecord;
+import dev.binnacle.harness.nemesis.FaultRecord;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import java.io.IOException;

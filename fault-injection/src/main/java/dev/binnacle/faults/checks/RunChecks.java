@@ -1,8 +1,8 @@
 package dev.binnacle.faults.checks;
 
 import dev.binnacle.faults.cluster.MemberBuilds;
-import dev.binnacle.faults.nemesis.FaultRecord;
 import dev.binnacle.faults.recording.RequestCoverage;
+import dev.binnacle.harness.nemesis.FaultRecord;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import dev.binnacle.reports.run.ValidatorResult.Evidence;

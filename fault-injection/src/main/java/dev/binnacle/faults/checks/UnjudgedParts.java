@@ -1,11 +1,11 @@
 package dev.binnacle.faults.checks;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
-import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.injection.FaultKinds;
-import dev.binnacle.faults.nemesis.FaultRecord;
 import dev.binnacle.faults.recording.RequestCoverage;
 import dev.binnacle.faults.store.StoreApi;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.nemesis.FaultRecord;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import java.util.ArrayList;

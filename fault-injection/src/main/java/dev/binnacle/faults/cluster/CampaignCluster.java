@@ -4,10 +4,12 @@ import dev.binnacle.etcd.api.StatusRequest;
 import dev.binnacle.etcd.api.StatusResponse;
 import dev.binnacle.faults.client.AuthClient;
 import dev.binnacle.faults.client.MemberClient;
-import dev.binnacle.faults.host.HostCapabilities;
-import dev.binnacle.faults.network.Link;
-import dev.binnacle.faults.network.LinkImpairment;
+import dev.binnacle.faults.recording.RecordedClient;
 import dev.binnacle.faults.store.StoreFile;
+import dev.binnacle.harness.cluster.Cluster;
+import dev.binnacle.harness.cluster.ProcessSuspension;
+import dev.binnacle.harness.host.HostCapabilities;
+import dev.binnacle.harness.network.MemberNetwork;
 import dev.binnacle.local.Directories;
 import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.local.MemberSpec;
@@ -20,13 +22,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * The members of a cluster by name. One thread injects and heals faults; members, endpoints and clients may be read by
  * any thread.
  */
-public final class CampaignCluster implements AutoCloseable {
+public final class CampaignCluster extends Cluster implements AutoCloseable {
     private static final long TERMINATION_TIMEOUT_MS = 5_000;
     private static final long STATUS_TIMEOUT_MS = 500;
 
@@ -49,12 +49,10 @@ public final class CampaignCluster implements AutoCloseable {
     private final Map<String, ManagedProcess> processes = new ConcurrentHashMap<>();
     private final Map<String, MemberClient> clients = new ConcurrentHashMap<>();
     private final Map<ManagedProcess, ProcessSuspension> suspensions = new HashMap<>();
-    private final Map<String, Volume> volumes = new HashMap<>();
-    private final Map<Object, Map<Link, LinkImpairment>> impairmentsByFault =
-            new LinkedHashMap<>(); // by the fault that caused them
     private final Map<String, UnaryOperator<SystemUnderTest>> changes = new HashMap<>(); // by member
     private final Set<String> restartedAfterOwnExit = new TreeSet<>();
     private @Nullable MemberBuilds builds;
+    private @Nullable RecordedClient admin;
     private int lastMemberNumber;
 
     /** Creates a cluster without members. */
@@ -94,13 +92,7 @@ public final class CampaignCluster implements AutoCloseable {
         lastMemberNumber++;
         String member = "n" + lastMemberNumber;
         backend.prepareMember(member);
-        Path memberDirectory = directory.resolve("members").resolve(member);
-        volumes.put(
-                member,
-                config.hasDisks()
-                        ? Volume.onLoopDevice(
-                                memberDirectory, directory.resolve("disks").resolve(member + ".img"))
-                        : Volume.inDirectory(memberDirectory));
+        createVolume(member, directory, config.hasDisks());
         return member;
     }
 
@@ -175,7 +167,7 @@ public final class CampaignCluster implements AutoCloseable {
         return backend;
     }
 
-    /** The current members in the order of their creation. */
+    @Override
     public List<String> members() {
         return List.copyOf(members);
     }
@@ -189,6 +181,7 @@ public final class CampaignCluster implements AutoCloseable {
         return names;
     }
 
+    @Override
     public boolean isRunning(String member) {
         ManagedProcess process = processes.get(member);
         return process != null && process.isAlive();
@@ -198,8 +191,23 @@ public final class CampaignCluster implements AutoCloseable {
         return Objects.requireNonNull(processes.get(member), member);
     }
 
-    public Volume volume(String member) {
-        return Objects.requireNonNull(volumes.get(member), member);
+    @Override
+    public String describeRunning(String member) {
+        return "process " + process(member).pid();
+    }
+
+    @Override
+    public MemberNetwork network() {
+        return backend.network();
+    }
+
+    /** Sets the client for the requests of faults that must appear in the history, such as compactions. */
+    public void recordFaultRequestsWith(RecordedClient client) {
+        admin = client;
+    }
+
+    public RecordedClient admin() {
+        return Objects.requireNonNull(admin, "no history is being recorded");
     }
 
     public Path log(String member) {
@@ -240,19 +248,19 @@ public final class CampaignCluster implements AutoCloseable {
         return Optional.ofNullable(leader);
     }
 
-    /** Kills the process and releases its resources; the process may have ended already. */
+    @Override
     public void kill(String member) {
         process(member).kill();
         backend.memberStopped(member);
     }
 
-    /** Ends the process with SIGTERM, after a time-out with SIGKILL. */
+    @Override
     public void terminate(String member) {
         process(member).terminate(TERMINATION_TIMEOUT_MS);
         backend.memberStopped(member);
     }
 
-    /** Starts the member again with its data. */
+    @Override
     public void restart(String member) throws IOException {
         restart(member, false);
     }
@@ -301,12 +309,17 @@ public final class CampaignCluster implements AutoCloseable {
         return restartedAfterOwnExit.contains(member) || process(member).hasEndedByItself();
     }
 
-    /** Sends a signal to all processes with one command. */
-    public void signal(String name, List<String> targets) throws IOException {
-        ManagedProcess.signal(name, targets.stream().map(this::process).toList());
+    @Override
+    public void stopAtOnce(List<String> targets) throws IOException {
+        ManagedProcess.signal("STOP", targets.stream().map(this::process).toList());
     }
 
-    /** Of the current process of the member: a restart ends a pause. */
+    @Override
+    public void continueAtOnce(List<String> targets) throws IOException {
+        ManagedProcess.signal("CONT", targets.stream().map(this::process).toList());
+    }
+
+    @Override
     public ProcessSuspension suspension(String member) {
         return suspensions.computeIfAbsent(process(member), ProcessSuspension::new);
     }
@@ -314,23 +327,6 @@ public final class CampaignCluster implements AutoCloseable {
     /** The state of the process as one letter, see proc(5). */
     public char state(String member) {
         return process(member).state();
-    }
-
-    /** Adds the impairments of a fault to the links. If two faults impair the same link, the later one applies. */
-    public void addImpairments(Object fault, Map<Link, LinkImpairment> impairments) throws IOException {
-        impairmentsByFault.put(fault, impairments);
-        backend.network().setImpairments(impairments());
-    }
-
-    public void removeImpairments(Object fault) throws IOException {
-        impairmentsByFault.remove(fault);
-        backend.network().setImpairments(impairments());
-    }
-
-    public Map<Link, LinkImpairment> impairments() {
-        Map<Link, LinkImpairment> all = new TreeMap<>();
-        impairmentsByFault.values().forEach(all::putAll);
-        return all;
     }
 
     /**
@@ -359,9 +355,7 @@ public final class CampaignCluster implements AutoCloseable {
         for (ManagedProcess process : processes.values()) {
             process.kill();
         }
-        for (Volume volume : volumes.values()) {
-            volume.close();
-        }
+        closeVolumes();
         backend.close();
     }
 }

@@ -6,25 +6,21 @@ import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
 import com.github.dockerjava.api.model.Container;
 import com.github.dockerjava.api.model.Network.Ipam;
-import dev.binnacle.faults.host.ClusterReservation;
-import dev.binnacle.faults.host.HostCapabilities;
-import dev.binnacle.faults.network.NetnsNetwork;
+import dev.binnacle.harness.cluster.Containers;
+import dev.binnacle.harness.host.ClusterReservation;
+import dev.binnacle.harness.host.HostCapabilities;
+import dev.binnacle.harness.network.MemberNetwork;
 import dev.binnacle.local.ManagedProcess;
-import dev.binnacle.local.Shell;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.BindMode;
-import org.testcontainers.containers.ContainerLaunchException;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
 import org.testcontainers.containers.wait.strategy.AbstractWaitStrategy;
@@ -44,9 +40,7 @@ public final class ContainerBackend implements AddressPerMemberBackend {
     private final SystemUnderTest system;
     private final DockerClient docker = DockerClientFactory.lazyClient();
     private final List<String> members = new ArrayList<>();
-    private final Map<String, GenericContainer<?>> containers = new HashMap<>();
-    private final Map<String, ManagedProcess> processes = new HashMap<>();
-    private final NetnsNetwork memberNetwork = new NetnsNetwork(new ContainerNamespaces());
+    private final Containers containers = new Containers();
     private final String image;
     private final Network bridge;
 
@@ -70,14 +64,9 @@ public final class ContainerBackend implements AddressPerMemberBackend {
 
     /** Returns the reason why containers cannot be used, or an empty string. */
     public static String unavailableReason() {
-        Optional<String> missing = HostCapabilities.containersUnavailableReason();
+        Optional<String> missing = HostCapabilities.containerNetworkUnavailableReason();
         if (missing.isPresent()) {
             return missing.get();
-        }
-        if (!HostCapabilities.isRoot()
-                || !HostCapabilities.hasTool("nsenter")
-                || !HostCapabilities.hasTool("iptables-restore")) {
-            return "faults are injected from outside the containers, which needs root, nsenter and iptables";
         }
         if (!Files.isExecutable(Path.of(System.getProperty("java.home"), "bin", "jlink"))) {
             return "the image is built with jlink, which " + System.getProperty("java.home") + " does not have";
@@ -162,37 +151,11 @@ public final class ContainerBackend implements AddressPerMemberBackend {
 
     @Override
     public ManagedProcess launch(MemberLaunch memberLaunch) throws IOException {
-        remove(memberLaunch.member());
-        GenericContainer<?> container = container(memberLaunch);
-        containers.put(memberLaunch.member(), container);
-        try {
-            container.start();
-        } catch (ContainerLaunchException e) {
-            throw new IOException(
-                    memberLaunch.member() + " did not start: " + rootCauseMessage(e) + "; see " + memberLaunch.log(),
-                    e);
-        }
-        Long pid = docker.inspectContainerCmd(container.getContainerId())
-                .exec()
-                .getState()
-                .getPidLong();
-        Optional<ProcessHandle> process = pid == null || pid == 0 ? Optional.empty() : ProcessHandle.of(pid);
-        if (process.isEmpty()) {
-            throw new IOException(memberLaunch.member() + " ended during its start; see " + memberLaunch.log());
-        }
-        ManagedProcess started = new ManagedProcess(process.get());
-        processes.put(memberLaunch.member(), started);
-        memberNetwork.restoreRules(memberLaunch.member());
-        return started;
-    }
-
-    /** Returns the message of the engine, which is the root cause of Testcontainers' exception. */
-    private static String rootCauseMessage(Throwable e) {
-        Throwable rootCause = e;
-        while (rootCause.getCause() != null) {
-            rootCause = rootCause.getCause();
-        }
-        return String.valueOf(rootCause.getMessage());
+        containers.start(memberLaunch.member(), container(memberLaunch), memberLaunch.log());
+        return new ManagedProcess(containers
+                .process(memberLaunch.member())
+                .orElseThrow(() ->
+                        new IOException(memberLaunch.member() + " ended during its start; see " + memberLaunch.log())));
     }
 
     private GenericContainer<?> container(MemberLaunch memberLaunch) throws IOException {
@@ -206,7 +169,6 @@ public final class ContainerBackend implements AddressPerMemberBackend {
                         memberLaunch.home().toString(), memberLaunch.home().toString(), BindMode.READ_WRITE)
                 .withCreateContainerCmdModifier(command ->
                         command.withIpv4Address(address(memberLaunch.member())).withHostName(memberLaunch.member()))
-                .withLogConsumer(frame -> append(memberLaunch.log(), frame.getUtf8String()))
                 .waitingFor(new NoWaitStrategy());
         for (Path file : system.files()) {
             container.withFileSystemBind(file.toString(), file.toString(), BindMode.READ_ONLY);
@@ -220,35 +182,19 @@ public final class ContainerBackend implements AddressPerMemberBackend {
         return container;
     }
 
-    private static void append(Path log, String text) {
-        try {
-            Files.writeString(log, text, StandardCharsets.UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
-        } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
-        }
-    }
-
-    private void remove(String member) {
-        GenericContainer<?> old = containers.remove(member);
-        if (old != null) {
-            old.stop();
-        }
-    }
-
     @Override
     public void memberStopped(String member) {
-        remove(member);
+        containers.remove(member);
     }
 
     @Override
-    public dev.binnacle.faults.network.MemberNetwork network() {
-        return memberNetwork;
+    public MemberNetwork network() {
+        return containers.network();
     }
 
     @Override
     public void close() {
-        memberNetwork.close();
-        List.copyOf(containers.keySet()).forEach(this::remove);
+        containers.close();
         bridge.close();
     }
 
@@ -256,45 +202,5 @@ public final class ContainerBackend implements AddressPerMemberBackend {
     private static final class NoWaitStrategy extends AbstractWaitStrategy {
         @Override
         protected void waitUntilReady() {}
-    }
-
-    /** Accesses the network namespaces of containers, which exist as long as their processes. */
-    private final class ContainerNamespaces implements NetnsNetwork.NamespaceAccess {
-        @Override
-        public String address(String member) {
-            return ContainerBackend.this.address(member);
-        }
-
-        @Override
-        public List<String> commandPrefix(String member) {
-            ManagedProcess process = processes.get(member);
-            return process == null || !process.isAlive()
-                    ? List.of()
-                    : List.of("nsenter", "-t", Long.toString(process.pid()), "-n");
-        }
-
-        private List<String> ip(String member, String... arguments) throws IOException {
-            List<String> command = new ArrayList<>(commandPrefix(member));
-            if (command.isEmpty()) {
-                throw new IOException(member + " is not running");
-            }
-            command.add("ip");
-            command.addAll(List.of(arguments));
-            return command;
-        }
-
-        @Override
-        public void setLinkUp(String member, boolean isUp) throws IOException {
-            Shell.run(ip(member, "link", "set", "eth0", isUp ? "up" : "down"));
-            if (isUp) {
-                Shell.run(
-                        ip(member, "route", "replace", "default", "via", ContainerBackend.this.addressPrefix() + "1"));
-            }
-        }
-
-        @Override
-        public String linkState(String member) throws IOException {
-            return Shell.run(ip(member, "-o", "link", "show", "eth0"));
-        }
     }
 }

@@ -1,9 +1,9 @@
 package dev.binnacle.faults.cluster;
 
-import dev.binnacle.faults.host.ClusterReservation;
-import dev.binnacle.faults.host.HostCapabilities;
-import dev.binnacle.faults.network.MemberNetwork;
-import dev.binnacle.faults.network.NetnsNetwork;
+import dev.binnacle.harness.host.ClusterReservation;
+import dev.binnacle.harness.host.HostCapabilities;
+import dev.binnacle.harness.network.MemberNetwork;
+import dev.binnacle.harness.network.NetnsNetwork;
 import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.local.Shell;
 import java.io.IOException;

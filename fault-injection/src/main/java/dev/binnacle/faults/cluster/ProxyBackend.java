@@ -1,12 +1,10 @@
 package dev.binnacle.faults.cluster;
 
 import dev.binnacle.faults.client.Endpoint;
-import dev.binnacle.faults.host.Capability;
-import dev.binnacle.faults.host.HostCapabilities;
-import dev.binnacle.faults.network.Link;
-import dev.binnacle.faults.network.LinkImpairment;
-import dev.binnacle.faults.network.MemberNetwork;
-import dev.binnacle.faults.network.TcpProxy;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.host.HostCapabilities;
+import dev.binnacle.harness.network.MemberNetwork;
+import dev.binnacle.harness.network.ProxyNetwork;
 import dev.binnacle.local.ConnectionOwners;
 import dev.binnacle.local.FreePort;
 import dev.binnacle.local.ManagedProcess;
@@ -17,24 +15,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.Random;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Runs members as plain processes, with a TCP proxy in front of each peer port. Needs no privileges. */
 public final class ProxyBackend implements ClusterBackend {
     private static final String HOST = "127.0.0.1";
 
-    private record ProxiedMember(int clientPort, int peerPort, TcpProxy proxy) {}
+    private record ProxiedMember(int clientPort, int peerPort, int proxyPort) {}
 
     private final Map<String, ProxiedMember> proxiedMembers = new HashMap<>();
-    private final Map<Link, LinkImpairment> impairments = new ConcurrentHashMap<>();
     private final ConnectionOwners connectionOwners = new ConnectionOwners();
-    private final MemberNetwork network = new ProxyNetwork();
-    private final Random seeds;
+    private final ProxyNetwork network;
 
     public ProxyBackend(long seed) {
-        this.seeds = new Random(seed);
+        this.network = new ProxyNetwork(seed);
     }
 
     /** Returns the reason why it cannot be used, or an empty string. */
@@ -59,9 +52,8 @@ public final class ProxyBackend implements ClusterBackend {
     @Override
     public void prepareMember(String member) throws IOException {
         int peerPort = FreePort.next();
-        TcpProxy proxy =
-                new TcpProxy(member, peerPort, connectionOwners, impairments::get, new Random(seeds.nextLong()));
-        proxiedMembers.put(member, new ProxiedMember(FreePort.next(), peerPort, proxy));
+        int proxyPort = network.addProxy(member, peerPort, connectionOwners::memberOf);
+        proxiedMembers.put(member, new ProxiedMember(FreePort.next(), peerPort, proxyPort));
     }
 
     private ProxiedMember proxiedMember(String member) {
@@ -75,7 +67,7 @@ public final class ProxyBackend implements ClusterBackend {
 
     @Override
     public Endpoint peerEndpoint(String member) {
-        return new Endpoint(HOST, proxiedMember(member).proxy().port());
+        return new Endpoint(HOST, proxiedMember(member).proxyPort());
     }
 
     @Override
@@ -97,34 +89,6 @@ public final class ProxyBackend implements ClusterBackend {
 
     @Override
     public void close() throws IOException {
-        for (ProxiedMember proxiedMember : proxiedMembers.values()) {
-            proxiedMember.proxy().close();
-        }
-    }
-
-    /** The proxies read the impairment of a link for every chunk. */
-    private final class ProxyNetwork implements MemberNetwork {
-        @Override
-        public void setImpairments(Map<Link, LinkImpairment> newImpairments) {
-            impairments.keySet().retainAll(newImpairments.keySet());
-            impairments.putAll(newImpairments);
-        }
-
-        @Override
-        public Optional<String> verify(Map<Link, LinkImpairment> newImpairments) {
-            return impairments.equals(newImpairments)
-                    ? Optional.empty()
-                    : Optional.of("the proxies apply " + impairments);
-        }
-
-        @Override
-        public void setLinkUp(String member, boolean isUp) throws IOException {
-            throw new IOException("members share the machine's network");
-        }
-
-        @Override
-        public Optional<String> verifyLinkUp(String member, boolean isUp) {
-            return Optional.of("members share the machine's network");
-        }
+        network.close();
     }
 }

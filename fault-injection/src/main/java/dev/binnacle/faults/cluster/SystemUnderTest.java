@@ -1,8 +1,8 @@
 package dev.binnacle.faults.cluster;
 
-import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.store.StoreApi;
 import dev.binnacle.faults.store.StoreFile;
+import dev.binnacle.harness.host.Capability;
 import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -12,7 +12,7 @@ public final class Checkout {
 
     private Checkout() {}
 
-    /** An archive has neither Testcontainers nor the simulation. */
+    /** An archive does not have Testcontainers. */
     public static boolean isArchive() {
         return !ARCHIVE.isEmpty();
     }

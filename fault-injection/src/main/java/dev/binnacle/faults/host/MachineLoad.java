@@ -1,5 +1,6 @@
 package dev.binnacle.faults.host;
 
+import dev.binnacle.harness.host.HostCapabilities;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,10 @@
 package dev.binnacle.faults.injection;
 
-import dev.binnacle.faults.host.Capability;
+import dev.binnacle.faults.cluster.CampaignCluster;
+import dev.binnacle.harness.cluster.Verification;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.injection.FaultContext;
+import dev.binnacle.harness.injection.InjectableFault;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -8,13 +12,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** An administrative operation. It is complete when it returns and needs no healing. */
-final class AdminOperation implements Fault {
+final class AdminOperation implements InjectableFault<CampaignCluster> {
     /** Executes the operation and returns the affected members and the evidence. */
     interface AdminAction {
-        CompletedAction execute(FaultContext context) throws IOException;
+        CompletedAction execute(FaultContext<CampaignCluster> context) throws IOException;
     }
 
-    /** @param failedRequests see {@link Fault#failedRequests}; null if no request had to succeed */
+    /** @param failedRequests see {@link InjectableFault#failedRequests}; null if no request had to succeed */
     record CompletedAction(
             List<String> members, String evidence, @Nullable List<String> failedRequests) {
         CompletedAction(List<String> members, String evidence) {
@@ -48,21 +52,21 @@ final class AdminOperation implements Fault {
     }
 
     @Override
-    public List<String> inject(FaultContext context) throws IOException {
+    public List<String> inject(FaultContext<CampaignCluster> context) throws IOException {
         completed = action.execute(context);
         return completed.members();
     }
 
     @Override
-    public Verification verifyInjected(FaultContext context) {
+    public Verification verifyInjected(FaultContext<CampaignCluster> context) {
         return Verification.verified(completed.evidence());
     }
 
     @Override
-    public void heal(FaultContext context) {}
+    public void heal(FaultContext<CampaignCluster> context) {}
 
     @Override
-    public Verification verifyHealed(FaultContext context) {
+    public Verification verifyHealed(FaultContext<CampaignCluster> context) {
         return Verification.verified("needs no healing");
     }
 

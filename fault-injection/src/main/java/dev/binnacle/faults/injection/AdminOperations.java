@@ -8,6 +8,8 @@ import dev.binnacle.faults.client.AuthClient;
 import dev.binnacle.faults.client.CallResult;
 import dev.binnacle.faults.client.ErrorClassifier;
 import dev.binnacle.faults.cluster.CampaignCluster;
+import dev.binnacle.harness.injection.InjectableFault;
+import dev.binnacle.harness.injection.TargetSelector;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -27,7 +29,7 @@ final class AdminOperations {
     private AdminOperations() {}
 
     /** Transfers leadership to another member. */
-    static Fault transfer() {
+    static InjectableFault<CampaignCluster> transfer() {
         return new AdminOperation("transfer", context -> {
             CampaignCluster cluster = context.cluster();
             String leader = cluster.leader().orElseThrow(() -> new IOException("the cluster has no leader"));
@@ -55,7 +57,7 @@ final class AdminOperations {
                 List.of(leader, transferee), leader + " confirmed the transfer of leadership to " + transferee);
     }
 
-    static Fault defragment(TargetSelector target) {
+    static InjectableFault<CampaignCluster> defragment(TargetSelector target) {
         return new AdminOperation("defragment", context -> {
             List<String> members = target.select(context);
             for (String member : members) {
@@ -71,26 +73,27 @@ final class AdminOperations {
     }
 
     /** Compacts to one of the last 50 revisions; the compaction is recorded in the history. */
-    static Fault compact() {
+    static InjectableFault<CampaignCluster> compact() {
         return new AdminOperation("compact", context -> {
-            CallResult currentRevision =
-                    context.admin().call(new EtcdRequest.Range("compact/probe", EtcdRequest.SINGLE, 0, 0, false));
+            CallResult currentRevision = context.cluster()
+                    .admin()
+                    .call(new EtcdRequest.Range("compact/probe", EtcdRequest.SINGLE, 0, 0, false));
             if (currentRevision.response() == null) {
                 throw new IOException("cannot read the current revision: " + currentRevision.error());
             }
             long revision = Math.max(
                     1, currentRevision.response().revision() - context.random().nextInt(50));
-            CallResult completion = context.admin().call(new EtcdRequest.Compact(revision));
+            CallResult completion = context.cluster().admin().call(new EtcdRequest.Compact(revision));
             if (!completion.isOk()) {
                 throw new IOException("compaction to " + revision + ": " + completion.error());
             }
             return new AdminOperation.CompletedAction(
-                    List.of(context.admin().member()), "confirmed to revision " + revision);
+                    List.of(context.cluster().admin().member()), "confirmed to revision " + revision);
         });
     }
 
     /** Restarts all members one after the other, as for an upgrade, starting with the leader. */
-    static Fault rollingRestart() {
+    static InjectableFault<CampaignCluster> rollingRestart() {
         return new AdminOperation("rolling-restart", context -> {
             List<String> members = new ArrayList<>(context.cluster().members());
             Collections.rotate(

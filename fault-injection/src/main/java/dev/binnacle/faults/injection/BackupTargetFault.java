@@ -1,6 +1,10 @@
 package dev.binnacle.faults.injection;
 
-import dev.binnacle.faults.host.Capability;
+import dev.binnacle.faults.cluster.CampaignCluster;
+import dev.binnacle.harness.cluster.Verification;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.injection.FaultContext;
+import dev.binnacle.harness.injection.InjectableFault;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The directory of the continuous backup is a link, which points to a plain file during this fault. */
-public final class BackupTargetFault implements Fault {
+public final class BackupTargetFault implements InjectableFault<CampaignCluster> {
     public static final String NAME = "fail-backup";
 
     private static final String LINK = "backup";
@@ -42,24 +46,24 @@ public final class BackupTargetFault implements Fault {
     }
 
     @Override
-    public List<String> inject(FaultContext context) throws IOException {
+    public List<String> inject(FaultContext<CampaignCluster> context) throws IOException {
         pointTo(context.cluster().directory(), NO_DIRECTORY);
         return List.of();
     }
 
     @Override
-    public Verification verifyInjected(FaultContext context) {
+    public Verification verifyInjected(FaultContext<CampaignCluster> context) {
         return Verification.of(
                 Files.isRegularFile(context.cluster().directory().resolve(LINK)), "the target is no directory");
     }
 
     @Override
-    public void heal(FaultContext context) throws IOException {
+    public void heal(FaultContext<CampaignCluster> context) throws IOException {
         pointTo(context.cluster().directory(), FILES);
     }
 
     @Override
-    public Verification verifyHealed(FaultContext context) {
+    public Verification verifyHealed(FaultContext<CampaignCluster> context) {
         return Verification.of(
                 Files.isDirectory(context.cluster().directory().resolve(LINK)), "the target is a directory");
     }

@@ -3,6 +3,9 @@ package dev.binnacle.faults.injection;
 import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.cluster.MemberBuilds;
 import dev.binnacle.faults.cluster.MemberBuilds.BuildAge;
+import dev.binnacle.harness.injection.FaultContext;
+import dev.binnacle.harness.injection.InjectableFault;
+import dev.binnacle.harness.injection.TargetSelector;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,7 +24,7 @@ public final class BuildChanges {
      * Restarts members with this build, one at a time, while clients write through the others. The target selects
      * among the members that run the other build.
      */
-    static Fault change(BuildAge build, TargetSelector target) {
+    static InjectableFault<CampaignCluster> change(BuildAge build, TargetSelector target) {
         return new AdminOperation(build == BuildAge.NEW ? UPGRADE : ROLL_BACK, context -> {
             CampaignCluster cluster = context.cluster();
             MemberBuilds builds = builds(cluster);
@@ -31,7 +34,7 @@ public final class BuildChanges {
         });
     }
 
-    static Fault transferToOtherBuild() {
+    static InjectableFault<CampaignCluster> transferToOtherBuild() {
         return new AdminOperation(TRANSFER, context -> {
             CampaignCluster cluster = context.cluster();
             String leader = cluster.leader().orElseThrow(() -> new IOException("the cluster has no leader"));
@@ -43,7 +46,8 @@ public final class BuildChanges {
     }
 
     /** Returns at least one member, in a random order. */
-    private static List<String> runningMembersWithout(BuildAge build, FaultContext context) throws IOException {
+    private static List<String> runningMembersWithout(BuildAge build, FaultContext<CampaignCluster> context)
+            throws IOException {
         CampaignCluster cluster = context.cluster();
         MemberBuilds builds = builds(cluster);
         List<String> members = new ArrayList<>(cluster.members());

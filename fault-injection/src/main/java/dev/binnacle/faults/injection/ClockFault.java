@@ -1,7 +1,11 @@
 package dev.binnacle.faults.injection;
 
 import dev.binnacle.faults.cluster.CampaignCluster;
-import dev.binnacle.faults.host.Capability;
+import dev.binnacle.harness.cluster.Verification;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.injection.InjectableFault;
+import dev.binnacle.harness.injection.MemberFault;
+import dev.binnacle.harness.injection.TargetSelector;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Locale;
@@ -28,13 +32,13 @@ final class ClockFault {
     }
 
     /** @param change {@code +60s} or {@code -1h} for a jump, {@code x2} for a speed */
-    static Fault of(String change, TargetSelector target) {
+    static InjectableFault<CampaignCluster> of(String change, TargetSelector target) {
         ClockFault fault = new ClockFault(change);
-        return new MemberFault(
+        return new MemberFault<>(
                 "clock " + change,
                 Set.of(Capability.CLOCKS),
                 target,
-                new MemberFault.FaultProcedure(
+                new MemberFault.FaultProcedure<>(
                         fault::inject,
                         (cluster, member) -> verify(cluster.clock(member), true),
                         fault::heal,
@@ -45,7 +49,7 @@ final class ClockFault {
     static String offsetAfter(String change, long elapsedNs) {
         double offsetNs = change.startsWith("x")
                 ? (Double.parseDouble(change.substring(1)) - 1) * elapsedNs
-                : (change.startsWith("-") ? -1 : 1) * (double) ScenarioDuration.parseNs(change.substring(1));
+                : (change.startsWith("-") ? -1 : 1) * (double) FaultParser.parseDurationNs(change.substring(1));
         return String.format(Locale.ROOT, "%+.3f", offsetNs / 1e9);
     }
 

@@ -1,6 +1,11 @@
 package dev.binnacle.faults.injection;
 
-import dev.binnacle.faults.host.Capability;
+import dev.binnacle.faults.cluster.CampaignCluster;
+import dev.binnacle.harness.cluster.Verification;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.injection.FaultContext;
+import dev.binnacle.harness.injection.InjectableFault;
+import dev.binnacle.harness.injection.TargetSelector;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +15,7 @@ import java.util.Set;
  * Requests the removal of several members at once, without waiting for the responses. Their processes keep running
  * until the fault is healed; then new members replace the removed ones.
  */
-final class ConcurrentRemovalFault implements Fault {
+final class ConcurrentRemovalFault implements InjectableFault<CampaignCluster> {
     private final TargetSelector target;
     private final List<String> requested = new ArrayList<>();
     private int missingCount;
@@ -30,7 +35,7 @@ final class ConcurrentRemovalFault implements Fault {
     }
 
     @Override
-    public List<String> inject(FaultContext context) throws IOException {
+    public List<String> inject(FaultContext<CampaignCluster> context) throws IOException {
         requested.addAll(target.select(context));
         String leader = context.leader().get().orElseThrow(() -> new IOException("the cluster has no leader"));
         new MembershipClient(context.cluster()).requestRemovals(leader, requested);
@@ -39,12 +44,12 @@ final class ConcurrentRemovalFault implements Fault {
 
     /** Does not check the member list: the next fault may have to start before the responses arrive. */
     @Override
-    public Verification verifyInjected(FaultContext context) {
+    public Verification verifyInjected(FaultContext<CampaignCluster> context) {
         return Verification.verified("requested " + requested.size() + " removals without waiting");
     }
 
     @Override
-    public void heal(FaultContext context) throws IOException {
+    public void heal(FaultContext<CampaignCluster> context) throws IOException {
         MembershipClient membership = new MembershipClient(context.cluster());
         while (!requested.isEmpty()) {
             if (!membership.isListed(requested.get(0))) {
@@ -62,7 +67,7 @@ final class ConcurrentRemovalFault implements Fault {
     }
 
     @Override
-    public Verification verifyHealed(FaultContext context) throws IOException {
+    public Verification verifyHealed(FaultContext<CampaignCluster> context) throws IOException {
         MembershipClient membership = new MembershipClient(context.cluster());
         List<String> unlisted = new ArrayList<>(context.cluster().members());
         for (String member : context.cluster().members()) {

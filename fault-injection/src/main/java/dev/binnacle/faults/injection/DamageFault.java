@@ -1,7 +1,11 @@
 package dev.binnacle.faults.injection;
 
 import dev.binnacle.faults.cluster.CampaignCluster;
-import dev.binnacle.faults.host.Capability;
+import dev.binnacle.harness.cluster.Verification;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.injection.FaultContext;
+import dev.binnacle.harness.injection.InjectableFault;
+import dev.binnacle.harness.injection.TargetSelector;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -9,7 +13,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Kills members and damages their files. Healing only starts them again: the rest is up to them. */
-final class DamageFault implements Fault {
+final class DamageFault implements InjectableFault<CampaignCluster> {
     /** One of the methods of {@link FileDamage}. */
     interface Damage {
         String applyTo(FileDamage files) throws IOException;
@@ -38,7 +42,7 @@ final class DamageFault implements Fault {
     }
 
     @Override
-    public List<String> inject(FaultContext context) throws IOException {
+    public List<String> inject(FaultContext<CampaignCluster> context) throws IOException {
         CampaignCluster cluster = context.cluster();
         List<String> running = new ArrayList<>(target.select(context));
         running.removeIf(member -> !cluster.isRunning(member));
@@ -60,7 +64,7 @@ final class DamageFault implements Fault {
     }
 
     @Override
-    public Verification verifyInjected(FaultContext context) {
+    public Verification verifyInjected(FaultContext<CampaignCluster> context) {
         return Verification.verified(String.join("; ", descriptions));
     }
 
@@ -69,7 +73,7 @@ final class DamageFault implements Fault {
      * to join an existing cluster ends if it reaches nobody, so it keeps its flags while others are down.
      */
     @Override
-    public void heal(FaultContext context) throws IOException {
+    public void heal(FaultContext<CampaignCluster> context) throws IOException {
         CampaignCluster cluster = context.cluster();
         boolean areOthersUp =
                 cluster.members().stream().allMatch(each -> affected.contains(each) || cluster.isRunning(each));
@@ -82,7 +86,7 @@ final class DamageFault implements Fault {
     }
 
     @Override
-    public Verification verifyHealed(FaultContext context) {
+    public Verification verifyHealed(FaultContext<CampaignCluster> context) {
         return Verification.verified("started on the damaged data dir");
     }
 }

@@ -1,11 +1,20 @@
 package dev.binnacle.faults.injection;
 
+import dev.binnacle.cli.GoDuration;
+import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.cluster.MemberBuilds;
-import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.injection.FileDamage.FileKind;
 import dev.binnacle.faults.injection.FileDamage.Part;
-import dev.binnacle.faults.network.Link;
-import dev.binnacle.faults.network.LinkImpairment;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.injection.DiskFaults;
+import dev.binnacle.harness.injection.FaultContext;
+import dev.binnacle.harness.injection.InjectableFault;
+import dev.binnacle.harness.injection.LinkFault;
+import dev.binnacle.harness.injection.ProcessFaults;
+import dev.binnacle.harness.injection.TargetSelector;
+import dev.binnacle.harness.network.Link;
+import dev.binnacle.harness.network.LinkImpairment;
+import dev.binnacle.harness.network.Partitions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,13 +58,6 @@ public final class FaultParser {
     /** The fault that leaves leases behind, which must expire. */
     public static final String KILL_DURING_GRANTS = "kill-during-grants";
 
-    /** Names that older scenarios contain, with the current ones. */
-    private static final Map<String, String> FORMER_NAMES = Map.of(
-            "unplug", "disconnect",
-            "deaf", "block-inbound",
-            "mute", "block-outbound",
-            "hastily", "concurrently");
-
     private static final Map<String, FileKind> FILE_KINDS =
             Map.of("log", FileKind.LOG, "database", FileKind.DATABASE, "metadata", FileKind.METADATA);
 
@@ -72,10 +74,9 @@ public final class FaultParser {
      *
      * @throws IllegalArgumentException if the fault is malformed
      */
-    public static Fault parse(List<String> words) {
-        Deque<String> remaining = new ArrayDeque<>();
-        words.forEach(word -> remaining.add(FORMER_NAMES.getOrDefault(word, word)));
-        Fault fault = parseKind(nextWord(remaining, "a fault"), remaining);
+    public static InjectableFault<CampaignCluster> parse(List<String> words) {
+        Deque<String> remaining = new ArrayDeque<>(words);
+        InjectableFault<CampaignCluster> fault = parseKind(nextWord(remaining, "a fault"), remaining);
         if (!remaining.isEmpty()) {
             throw new IllegalArgumentException(
                     "'" + String.join(" ", remaining) + "' is unexpected in '" + String.join(" ", words) + "'");
@@ -83,7 +84,19 @@ public final class FaultParser {
         return fault;
     }
 
-    private static Fault parseKind(String kind, Deque<String> remaining) {
+    /**
+     * Parses a duration of a scenario or an option.
+     *
+     * @throws IllegalArgumentException if it is malformed or negative
+     */
+    public static long parseDurationNs(String text) {
+        return GoDuration.parseNs(text)
+                .filter(ns -> ns >= 0)
+                .orElseThrow(() ->
+                        new IllegalArgumentException("'" + text + "' is not a duration such as 80ms, 5s, 2m or 1h"));
+    }
+
+    private static InjectableFault<CampaignCluster> parseKind(String kind, Deque<String> remaining) {
         return switch (kind) {
             case "kill" -> ProcessFaults.kill(parseTarget(remaining));
             case "pause" -> ProcessFaults.pause(parseTarget(remaining));
@@ -92,7 +105,7 @@ public final class FaultParser {
             case "reset", "loss", "delay", "bandwidth", "duplicate", "corrupt", "reorder", "drop-large" ->
                 parseLinkFault(kind, remaining);
             case "hang-connections" ->
-                new LinkFault(
+                new LinkFault<>(
                         kind,
                         new LinkImpairment.HangConnections(),
                         linksAround(parseTarget(remaining), Partitions::outboundLinksOf));
@@ -129,7 +142,7 @@ public final class FaultParser {
         };
     }
 
-    private static Fault parseShrink(Deque<String> remaining) {
+    private static InjectableFault<CampaignCluster> parseShrink(Deque<String> remaining) {
         if ("concurrently".equals(remaining.peek())) {
             remaining.remove();
             return new ConcurrentRemovalFault(parseTarget(remaining));
@@ -137,7 +150,7 @@ public final class FaultParser {
         return new MembershipFault(MembershipFault.Change.SHRINK, parseTarget(remaining));
     }
 
-    private static Fault parsePartition(String kind, Deque<String> remaining) {
+    private static InjectableFault<CampaignCluster> parsePartition(String kind, Deque<String> remaining) {
         return switch (kind) {
             case "halves" -> partitionFault(kind, context -> Partitions.halves(shuffled(context)));
             case "bridge" -> partitionFault(kind, context -> Partitions.bridge(shuffled(context)));
@@ -153,22 +166,23 @@ public final class FaultParser {
         };
     }
 
-    private static Fault partitionFault(String kind, Function<FaultContext, List<Link>> linkSelector) {
-        return new LinkFault("partition " + kind, new LinkImpairment.Cut(), linkSelector);
+    private static InjectableFault<CampaignCluster> partitionFault(
+            String kind, Function<FaultContext<CampaignCluster>, List<Link>> linkSelector) {
+        return new LinkFault<>("partition " + kind, new LinkImpairment.Cut(), linkSelector);
     }
 
-    private static Function<FaultContext, List<Link>> linksAround(
+    private static Function<FaultContext<CampaignCluster>, List<Link>> linksAround(
             TargetSelector target, BiFunction<List<String>, Collection<String>, List<Link>> linkSelector) {
         return context -> linkSelector.apply(context.cluster().members(), target.select(context));
     }
 
-    private static List<String> shuffled(FaultContext context) {
+    private static List<String> shuffled(FaultContext<CampaignCluster> context) {
         List<String> members = new ArrayList<>(context.cluster().members());
         Collections.shuffle(members, context.random());
         return members;
     }
 
-    private static Fault parseLinkFault(String kind, Deque<String> remaining) {
+    private static InjectableFault<CampaignCluster> parseLinkFault(String kind, Deque<String> remaining) {
         LinkImpairment impairment = switch (kind) {
             case "reset" -> new LinkImpairment.Reset();
             case "loss" -> new LinkImpairment.Loss(parsePercentage(remaining));
@@ -182,10 +196,10 @@ public final class FaultParser {
             case "corrupt" -> new LinkImpairment.PacketErrors(0, parsePercentage(remaining), 0);
             default -> new LinkImpairment.PacketErrors(0, 0, parsePercentage(remaining));
         };
-        return new LinkFault(kind, impairment, linksAround(parseTarget(remaining), Partitions::allLinksOf));
+        return new LinkFault<>(kind, impairment, linksAround(parseTarget(remaining), Partitions::allLinksOf));
     }
 
-    private static Fault diskFault(String kind, TargetSelector target) {
+    private static InjectableFault<CampaignCluster> diskFault(String kind, TargetSelector target) {
         return switch (kind) {
             case "fill-disk" -> DiskFaults.fill(target);
             case "freeze-disk" -> DiskFaults.freeze(target);
@@ -195,7 +209,7 @@ public final class FaultParser {
         };
     }
 
-    private static Fault parseFileDamage(String kind, Deque<String> remaining) {
+    private static InjectableFault<CampaignCluster> parseFileDamage(String kind, Deque<String> remaining) {
         boolean isFlip = kind.equals("flip-bit");
         if (isFlip && remaining.size() <= 1 && !FILE_KINDS.containsKey(String.valueOf(remaining.peek()))) {
             return new DamageFault(kind, FileDamage::flipRecentBitOfLog, parseTarget(remaining));

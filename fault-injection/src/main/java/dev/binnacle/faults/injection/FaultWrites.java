@@ -4,7 +4,9 @@ import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.faults.client.CallResult;
 import dev.binnacle.faults.client.MemberClient;
 import dev.binnacle.faults.client.PaddedValue;
+import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.recording.RecordedClient;
+import dev.binnacle.harness.injection.FaultContext;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +27,10 @@ final class FaultWrites {
     /**
      * Overwrites a few keys through {@code member}, recorded in the history. Returns the revision of the first write.
      */
-    static long putValues(FaultContext context, String member, int count, int sizeBytes) throws IOException {
+    static long putValues(FaultContext<CampaignCluster> context, String member, int count, int sizeBytes)
+            throws IOException {
         List<Long> revisions = new ArrayList<>();
-        try (RecordedClient client = context.admin().newClientOf(member)) {
+        try (RecordedClient client = context.cluster().admin().newClientOf(member)) {
             for (int attempt = 0; revisions.size() < count; attempt++) {
                 String value = PaddedValue.of("p" + client.client() + "-" + attempt, sizeBytes);
                 EtcdRequest put = EtcdRequest.single(new EtcdRequest.Put("pressure/" + attempt % KEY_COUNT, value, 0));

@@ -1,13 +1,18 @@
 package dev.binnacle.faults.injection;
 
-import dev.binnacle.faults.host.Capability;
+import dev.binnacle.faults.cluster.CampaignCluster;
+import dev.binnacle.harness.cluster.Verification;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.injection.FaultContext;
+import dev.binnacle.harness.injection.InjectableFault;
+import dev.binnacle.harness.injection.TargetSelector;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
 /** Adds a voter or a learner for some time, removes a member for some time, or replaces one permanently. */
-final class MembershipFault implements Fault {
+final class MembershipFault implements InjectableFault<CampaignCluster> {
     /** The change; healing reverts it, except for a replacement. */
     enum Change {
         GROW,
@@ -38,7 +43,7 @@ final class MembershipFault implements Fault {
     }
 
     @Override
-    public List<String> inject(FaultContext context) throws IOException {
+    public List<String> inject(FaultContext<CampaignCluster> context) throws IOException {
         MembershipClient membership = new MembershipClient(context.cluster());
         if (change == Change.SHRINK || change == Change.REPLACE) {
             String chosen = target.select(context).get(0);
@@ -56,12 +61,12 @@ final class MembershipFault implements Fault {
     }
 
     @Override
-    public Verification verifyInjected(FaultContext context) throws IOException {
+    public Verification verifyInjected(FaultContext<CampaignCluster> context) throws IOException {
         return verifyMemberList(context, removed, added);
     }
 
     @Override
-    public void heal(FaultContext context) throws IOException {
+    public void heal(FaultContext<CampaignCluster> context) throws IOException {
         MembershipClient membership = new MembershipClient(context.cluster());
         if (change == Change.SHRINK) {
             added = membership.addVoter(false);
@@ -73,12 +78,12 @@ final class MembershipFault implements Fault {
     }
 
     @Override
-    public Verification verifyHealed(FaultContext context) throws IOException {
+    public Verification verifyHealed(FaultContext<CampaignCluster> context) throws IOException {
         return verifyMemberList(context, removed, added);
     }
 
-    private static Verification verifyMemberList(FaultContext context, String removedMember, String addedMember)
-            throws IOException {
+    private static Verification verifyMemberList(
+            FaultContext<CampaignCluster> context, String removedMember, String addedMember) throws IOException {
         MembershipClient membership = new MembershipClient(context.cluster());
         boolean isRemoved = removedMember.isEmpty() || !membership.isListed(removedMember);
         boolean isAdded = addedMember.isEmpty() || membership.isListed(addedMember);

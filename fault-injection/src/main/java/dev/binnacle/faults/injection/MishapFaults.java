@@ -1,8 +1,13 @@
 package dev.binnacle.faults.injection;
 
 import dev.binnacle.faults.cluster.CampaignCluster;
-import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.injection.FileDamage.Part;
+import dev.binnacle.harness.cluster.Verification;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.injection.InjectableFault;
+import dev.binnacle.harness.injection.MemberFault;
+import dev.binnacle.harness.injection.ProcessFaults;
+import dev.binnacle.harness.injection.TargetSelector;
 import dev.binnacle.local.Directories;
 import dev.binnacle.local.Shell;
 import java.io.IOException;
@@ -22,12 +27,12 @@ final class MishapFaults {
     private MishapFaults() {}
 
     /** Starts the member with an empty directory in place of a part. Healing brings the old content back. */
-    static Fault unmount(Part part, TargetSelector target) {
+    static InjectableFault<CampaignCluster> unmount(Part part, TargetSelector target) {
         return MemberFault.simultaneous(
                 "unmount " + part,
                 REQUIRED,
                 target,
-                new MemberFault.FaultProcedure(
+                new MemberFault.FaultProcedure<>(
                         (cluster, member) -> {
                             cluster.kill(member);
                             Path mountPoint = mountPoint(part, cluster, member);
@@ -63,12 +68,12 @@ final class MishapFaults {
     }
 
     /** Each attempt of the running member to open a file or a connection fails with EMFILE. */
-    static Fault limitFiles(TargetSelector target) {
-        return new MemberFault(
+    static InjectableFault<CampaignCluster> limitFiles(TargetSelector target) {
+        return new MemberFault<>(
                 "limit-files",
                 REQUIRED,
                 target,
-                new MemberFault.FaultProcedure(
+                new MemberFault.FaultProcedure<>(
                         (cluster, member) -> prlimit(cluster, member, "--nofile=" + OPEN_FILES_MAX + ":"),
                         (cluster, member) -> Verification.verified("prlimit accepted"),
                         (cluster, member) -> {

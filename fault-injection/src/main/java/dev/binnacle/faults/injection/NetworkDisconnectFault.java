@@ -1,23 +1,28 @@
 package dev.binnacle.faults.injection;
 
-import dev.binnacle.faults.host.Capability;
+import dev.binnacle.faults.cluster.CampaignCluster;
+import dev.binnacle.harness.cluster.Verification;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.injection.InjectableFault;
+import dev.binnacle.harness.injection.MemberFault;
+import dev.binnacle.harness.injection.TargetSelector;
 import java.util.Set;
 
 /** Disconnects a member from the network, for peers and for clients. */
 final class NetworkDisconnectFault {
     private NetworkDisconnectFault() {}
 
-    static Fault of(TargetSelector target) {
-        return new MemberFault(
+    static InjectableFault<CampaignCluster> of(TargetSelector target) {
+        return new MemberFault<>(
                 "disconnect",
                 Set.of(Capability.LINK_DOWN),
                 target,
-                new MemberFault.FaultProcedure(
-                        (cluster, member) -> cluster.backend().network().setLinkUp(member, false),
+                new MemberFault.FaultProcedure<>(
+                        (cluster, member) -> cluster.network().setLinkUp(member, false),
                         (cluster, member) -> Verification.verifiedUnless(
-                                cluster.backend().network().verifyLinkUp(member, false), "the link is down"),
-                        (cluster, member) -> cluster.backend().network().setLinkUp(member, true),
+                                cluster.network().verifyLinkUp(member, false), "the link is down"),
+                        (cluster, member) -> cluster.network().setLinkUp(member, true),
                         (cluster, member) -> Verification.verifiedUnless(
-                                cluster.backend().network().verifyLinkUp(member, true), "the link is up")));
+                                cluster.network().verifyLinkUp(member, true), "the link is up")));
     }
 }

@@ -2,7 +2,10 @@ package dev.binnacle.faults.injection;
 
 import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.cluster.SystemUnderTest;
-import dev.binnacle.faults.host.Capability;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.injection.FaultContext;
+import dev.binnacle.harness.injection.InjectableFault;
+import dev.binnacle.harness.injection.TargetSelector;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +42,7 @@ final class PressureFaults {
     private PressureFaults() {}
 
     /** While the disks have no room for a copy of the database, a follower returns and backups are taken. */
-    static Fault smallDisk(TargetSelector target) {
+    static InjectableFault<CampaignCluster> smallDisk(TargetSelector target) {
         return new AdminOperation(
                 "small-disk", Set.of(Capability.ADMIN, Capability.DISKS, Capability.PROCESSES), context -> {
                     CampaignCluster cluster = context.cluster();
@@ -63,7 +66,7 @@ final class PressureFaults {
                         others.forEach(member -> Backup.failureOf(cluster.client(member))
                                 .ifPresent(failure -> failures.add("a backup of " + member + ": " + failure)));
                         awaitServingUnlessEnded(cluster, follower);
-                        context.admin().clock().waitMs(SNAPSHOT_ATTEMPT_MS);
+                        context.cluster().admin().clock().waitMs(SNAPSHOT_ATTEMPT_MS);
                     } finally {
                         for (String member : members) {
                             cluster.volume(member).freeSpace();
@@ -90,7 +93,7 @@ final class PressureFaults {
     }
 
     /** Restarts members with a small heap, which they keep, and sends them more large values than fit into it. */
-    static Fault smallHeap(TargetSelector target) {
+    static InjectableFault<CampaignCluster> smallHeap(TargetSelector target) {
         return new AdminOperation("small-heap", Set.of(Capability.HEAP, Capability.PROCESSES), context -> {
             List<String> members = restart(context, target, system -> system.withHeap(HEAP_MEGABYTES));
             FaultWrites.putValues(context, members.get(0), STORED_VALUE_COUNT / 2, FaultWrites.LARGE_BYTES);
@@ -102,7 +105,7 @@ final class PressureFaults {
     }
 
     /** Restarts members with other limits, which they keep, and writes values that only they accept from clients. */
-    static Fault otherFlags(TargetSelector target) {
+    static InjectableFault<CampaignCluster> otherFlags(TargetSelector target) {
         return new AdminOperation("other-flags", Set.of(Capability.FLAGS, Capability.PROCESSES), context -> {
             List<String> members = restart(context, target, system -> system.withExtraFlags(OTHER_FLAGS));
             FaultWrites.putValues(context, members.get(0), 2, ABOVE_DEFAULT_LIMIT_BYTES);
@@ -114,7 +117,7 @@ final class PressureFaults {
     /**
      * Kills and restarts members while they grant leases. The leases have no keys, so they need not be in the history.
      */
-    static Fault killDuringGrants(TargetSelector target) {
+    static InjectableFault<CampaignCluster> killDuringGrants(TargetSelector target) {
         return new AdminOperation(
                 FaultParser.KILL_DURING_GRANTS, Set.of(Capability.ADMIN, Capability.PROCESSES), context -> {
                     CampaignCluster cluster = context.cluster();
@@ -124,8 +127,8 @@ final class PressureFaults {
                         requestCount.incrementAndGet();
                         return cluster.client(member).grant(0, LEASE_TTL_SECONDS, FaultWrites.TIMEOUT_MS);
                     });
-                    context.admin().clock().waitMs(GRANTING_MS);
-                    cluster.signal("STOP", members);
+                    context.cluster().admin().clock().waitMs(GRANTING_MS);
+                    cluster.stopAtOnce(members);
                     members.forEach(cluster::kill);
                     grants.stop();
                     for (String member : members) {
@@ -137,7 +140,7 @@ final class PressureFaults {
     }
 
     /** Waits for the members that an earlier fault has restarted, and then selects the targets. */
-    static List<String> selectServing(FaultContext context, TargetSelector target) throws IOException {
+    static List<String> selectServing(FaultContext<CampaignCluster> context, TargetSelector target) throws IOException {
         for (String member : context.cluster().members()) {
             AdminOperations.awaitServing(context.cluster(), member, START_SECONDS_MAX);
         }
@@ -145,7 +148,8 @@ final class PressureFaults {
     }
 
     private static List<String> restart(
-            FaultContext context, TargetSelector target, UnaryOperator<SystemUnderTest> change) throws IOException {
+            FaultContext<CampaignCluster> context, TargetSelector target, UnaryOperator<SystemUnderTest> change)
+            throws IOException {
         CampaignCluster cluster = context.cluster();
         List<String> members = selectServing(context, target);
         for (String member : members) {

@@ -1,8 +1,12 @@
 package dev.binnacle.faults.injection;
 
 import dev.binnacle.faults.cluster.CampaignCluster;
-import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.injection.FileDamage.FileKind;
+import dev.binnacle.harness.cluster.Verification;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.injection.FaultContext;
+import dev.binnacle.harness.injection.InjectableFault;
+import dev.binnacle.harness.injection.TargetSelector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +23,7 @@ import java.util.stream.Stream;
  * Kills members, and starts them while every access to one of their files fails. The file is replaced by a link to
  * itself, because permissions do not stop root. Healing puts the file back and leaves the processes running.
  */
-final class UnreadableFileFault implements Fault {
+final class UnreadableFileFault implements InjectableFault<CampaignCluster> {
     private final FileKind kind;
     private final TargetSelector target;
     private final Map<String, Path> files = new TreeMap<>(); // by member
@@ -40,7 +44,7 @@ final class UnreadableFileFault implements Fault {
     }
 
     @Override
-    public List<String> inject(FaultContext context) throws IOException {
+    public List<String> inject(FaultContext<CampaignCluster> context) throws IOException {
         CampaignCluster cluster = context.cluster();
         List<String> running =
                 target.select(context).stream().filter(cluster::isRunning).toList();
@@ -71,12 +75,12 @@ final class UnreadableFileFault implements Fault {
     }
 
     @Override
-    public Verification verifyInjected(FaultContext context) {
+    public Verification verifyInjected(FaultContext<CampaignCluster> context) {
         return Verification.verified("links to themselves: " + files);
     }
 
     @Override
-    public void heal(FaultContext context) throws IOException {
+    public void heal(FaultContext<CampaignCluster> context) throws IOException {
         CampaignCluster cluster = context.cluster();
         for (Map.Entry<String, Path> file : files.entrySet()) {
             putBack(hidden(cluster, file.getKey()), file.getValue());
@@ -104,7 +108,7 @@ final class UnreadableFileFault implements Fault {
     }
 
     @Override
-    public Verification verifyHealed(FaultContext context) {
+    public Verification verifyHealed(FaultContext<CampaignCluster> context) {
         return Verification.of(files.values().stream().noneMatch(Files::isSymbolicLink), "the links are gone");
     }
 }

@@ -2,7 +2,7 @@ package dev.binnacle.faults.liveness;
 
 import dev.binnacle.faults.host.MachineLoad;
 import dev.binnacle.faults.recording.RecordedClient;
-import dev.binnacle.faults.recording.RunClock;
+import dev.binnacle.harness.nemesis.RunClock;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;

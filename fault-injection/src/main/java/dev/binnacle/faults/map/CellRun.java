@@ -4,7 +4,7 @@ import dev.binnacle.etcd.api.LeaseGrantRequest;
 import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.cluster.CampaignClusterConfig;
 import dev.binnacle.faults.cluster.SystemUnderTest;
-import dev.binnacle.faults.host.ClusterReservation;
+import dev.binnacle.harness.host.ClusterReservation;
 import dev.binnacle.reports.map.MapCell;
 import dev.binnacle.reports.map.MapResult;
 import dev.binnacle.reports.map.MapTrial;

@@ -2,7 +2,7 @@ package dev.binnacle.faults.neighbour;
 
 import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.recording.OperationStatistics;
-import dev.binnacle.faults.recording.RunClock;
+import dev.binnacle.harness.nemesis.RunClock;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import io.netty.util.concurrent.DefaultThreadFactory;

@@ -10,7 +10,7 @@ import dev.binnacle.faults.client.CallResult.OutcomeKind;
 import dev.binnacle.faults.client.Endpoint;
 import dev.binnacle.faults.client.MemberClient;
 import dev.binnacle.faults.recording.OperationStatistics;
-import dev.binnacle.faults.recording.RunClock;
+import dev.binnacle.harness.nemesis.RunClock;
 import dev.binnacle.reports.run.TimeInterval;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

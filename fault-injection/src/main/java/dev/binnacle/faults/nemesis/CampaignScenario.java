@@ -1,7 +1,7 @@
 package dev.binnacle.faults.nemesis;
 
-import dev.binnacle.faults.injection.ScenarioDuration;
 import dev.binnacle.faults.neighbour.NeighbourKind;
+import dev.binnacle.harness.nemesis.ScheduledFault;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -111,7 +111,7 @@ public record CampaignScenario(
         StringBuilder text = new StringBuilder();
         text.append("seed ").append(seed).append('\n');
         text.append("nodes ").append(memberCount).append('\n');
-        text.append("run ").append(ScenarioDuration.format(durationNs)).append('\n');
+        text.append("run ").append(ScheduledFault.format(durationNs)).append('\n');
         text.append("rate ").append(stepsPerSecond).append('\n');
         if (!workloads.isEmpty()) {
             text.append("workloads ").append(String.join(" ", workloads)).append('\n');

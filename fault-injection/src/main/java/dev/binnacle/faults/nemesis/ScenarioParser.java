@@ -1,9 +1,9 @@
 package dev.binnacle.faults.nemesis;
 
 import dev.binnacle.faults.injection.FaultParser;
-import dev.binnacle.faults.injection.ScenarioDuration;
-import dev.binnacle.faults.injection.TargetSelector;
 import dev.binnacle.faults.workload.Workloads;
+import dev.binnacle.harness.injection.TargetSelector;
+import dev.binnacle.harness.nemesis.ScheduledFault;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -89,7 +89,7 @@ public final class ScenarioParser {
                 random = new Random(seed);
             }
             case "nodes" -> memberCount = integer(arguments);
-            case "run" -> durationNs = ScenarioDuration.parseNs(singleWord(arguments));
+            case "run" -> durationNs = FaultParser.parseDurationNs(singleWord(arguments));
             case "rate" -> stepsPerSecond = integer(arguments);
             case "workloads" -> {
                 requireWords(arguments, "the names of workloads");
@@ -106,7 +106,7 @@ public final class ScenarioParser {
             case "at" -> {
                 requireWords(arguments, "a time and a fault");
                 faults.add(scheduledFault(
-                        ScenarioDuration.parseNs(arguments.get(0)), arguments.subList(1, arguments.size())));
+                        FaultParser.parseDurationNs(arguments.get(0)), arguments.subList(1, arguments.size())));
                 return; // the check below would sort all faults again
             }
             case "every" -> addRepeatedLine(arguments);
@@ -198,10 +198,10 @@ public final class ScenarioParser {
     private long duration(String text) {
         int separatorIndex = text.indexOf("..");
         if (separatorIndex < 0) {
-            return ScenarioDuration.parseNs(text);
+            return FaultParser.parseDurationNs(text);
         }
-        long minimum = ScenarioDuration.parseNs(text.substring(0, separatorIndex));
-        long maximum = ScenarioDuration.parseNs(text.substring(separatorIndex + 2));
+        long minimum = FaultParser.parseDurationNs(text.substring(0, separatorIndex));
+        long maximum = FaultParser.parseDurationNs(text.substring(separatorIndex + 2));
         if (maximum < minimum) {
             throw new IllegalArgumentException("'" + text + "' has a minimum above its maximum");
         }

@@ -1,5 +1,7 @@
 package dev.binnacle.faults.nemesis;
 
+import dev.binnacle.harness.nemesis.ScheduledFault;
+
 /**
  * How a cluster fared after a member was started on damaged files, while no other fault was active.
  *

@@ -1,8 +1,9 @@
 package dev.binnacle.faults.nemesis;
 
-import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.injection.FaultKinds;
 import dev.binnacle.faults.injection.FaultParser;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.nemesis.ScheduledFault;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

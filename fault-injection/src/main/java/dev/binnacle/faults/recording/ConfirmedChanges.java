@@ -5,6 +5,7 @@ import dev.binnacle.checker.etcd.EtcdResponse;
 import dev.binnacle.checker.etcd.KeyValue;
 import dev.binnacle.checker.etcd.Watch;
 import dev.binnacle.faults.client.CallResult;
+import dev.binnacle.harness.nemesis.RunClock;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;

@@ -7,6 +7,7 @@ import dev.binnacle.faults.client.CallResult;
 import dev.binnacle.faults.client.WatchRecorder;
 import dev.binnacle.faults.store.Deviation;
 import dev.binnacle.faults.store.StoreApi;
+import dev.binnacle.harness.nemesis.RunClock;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -7,6 +7,7 @@ import dev.binnacle.faults.client.Endpoint;
 import dev.binnacle.faults.client.MemberClient;
 import dev.binnacle.faults.client.WatchRecorder;
 import dev.binnacle.faults.store.StoreApi;
+import dev.binnacle.harness.nemesis.RunClock;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;

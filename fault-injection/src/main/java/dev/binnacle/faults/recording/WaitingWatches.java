@@ -4,6 +4,7 @@ import dev.binnacle.checker.etcd.Watch;
 import dev.binnacle.faults.client.MemberClient;
 import dev.binnacle.faults.client.WatchRecorder;
 import dev.binnacle.faults.recording.ConfirmedChanges.ConfirmedChange;
+import dev.binnacle.harness.nemesis.RunClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

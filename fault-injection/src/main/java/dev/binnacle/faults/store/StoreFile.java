@@ -1,6 +1,6 @@
 package dev.binnacle.faults.store;
 
-import dev.binnacle.faults.host.Capability;
+import dev.binnacle.harness.host.Capability;
 import dev.binnacle.local.FreePort;
 import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.local.MemberSpec;

@@ -4,7 +4,7 @@ import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.etcd.api.LeaseKeepAliveRequest;
 import dev.binnacle.etcd.api.LeaseKeepAliveResponse;
 import dev.binnacle.faults.recording.RecordedClient;
-import dev.binnacle.faults.recording.RunClock;
+import dev.binnacle.harness.nemesis.RunClock;
 import io.grpc.stub.StreamObserver;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package dev.binnacle.faults.workload;
 
 import dev.binnacle.faults.recording.HistoryRecorder;
 import dev.binnacle.faults.recording.RecordedClient;
-import dev.binnacle.faults.recording.RunClock;
+import dev.binnacle.harness.nemesis.RunClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -38,10 +38,6 @@ public final class Workloads {
         BY_NAME.put("auth-changes", () -> new RevocationWorkload(false));
     }
 
-    /** Names that older scenarios contain, with the current ones. */
-    private static final Map<String, String> FORMER_NAMES =
-            Map.of("stale", "serializable", "stale-sold-as-fresh", "serializable-as-linearizable");
-
     /** Workloads that every correct store passes, in the order of the help text. */
     public static final List<String> STANDARD = List.of(
             "register",
@@ -83,7 +79,7 @@ public final class Workloads {
 
     /** @throws IllegalArgumentException if the name is unknown */
     public static Workload of(String name) {
-        Supplier<Workload> constructor = BY_NAME.get(FORMER_NAMES.getOrDefault(name, name));
+        Supplier<Workload> constructor = BY_NAME.get(name);
         if (constructor == null) {
             throw new IllegalArgumentException("unknown workload '" + name + "'; known workloads: "
                     + String.join(", ", BY_NAME.keySet()) + ", " + String.join(", ", NeighbourKind.workloads()));

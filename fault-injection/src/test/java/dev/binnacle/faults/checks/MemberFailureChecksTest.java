@@ -2,8 +2,8 @@ package dev.binnacle.faults.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.faults.nemesis.FaultRecord;
-import dev.binnacle.faults.nemesis.ScheduledFault;
+import dev.binnacle.harness.nemesis.FaultRecord;
+import dev.binnacle.harness.nemesis.ScheduledFault;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import java.io.IOException;

@@ -2,12 +2,12 @@ package dev.binnacle.faults.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.faults.nemesis.FaultRecord;
-import dev.binnacle.faults.nemesis.ScheduledFault;
 import dev.binnacle.faults.nemesis.SelfHealing;
 import dev.binnacle.faults.workload.ServiceProbe.EndedLease;
 import dev.binnacle.faults.workload.ServiceProbe.RequestKind;
 import dev.binnacle.faults.workload.ServiceProbe.ServedRequest;
+import dev.binnacle.harness.nemesis.FaultRecord;
+import dev.binnacle.harness.nemesis.ScheduledFault;
 import dev.binnacle.reports.run.RunVerdict;
 import java.util.ArrayList;
 import java.util.List;

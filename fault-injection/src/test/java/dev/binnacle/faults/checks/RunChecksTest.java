@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.faults.cluster.MemberBuilds;
 import dev.binnacle.faults.cluster.SystemUnderTest;
-import dev.binnacle.faults.injection.Verification;
-import dev.binnacle.faults.nemesis.FaultRecord;
-import dev.binnacle.faults.nemesis.ScheduledFault;
+import dev.binnacle.harness.cluster.Verification;
+import dev.binnacle.harness.nemesis.FaultRecord;
+import dev.binnacle.harness.nemesis.ScheduledFault;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import java.util.List;

@@ -2,11 +2,11 @@ package dev.binnacle.faults.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.faults.host.Capability;
-import dev.binnacle.faults.nemesis.FaultRecord;
-import dev.binnacle.faults.nemesis.ScheduledFault;
 import dev.binnacle.faults.recording.RequestCoverage;
 import dev.binnacle.faults.store.StoreApi;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.nemesis.FaultRecord;
+import dev.binnacle.harness.nemesis.ScheduledFault;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package dev.binnacle.faults.cluster;
 
 import dev.binnacle.faults.client.Endpoint;
-import dev.binnacle.faults.network.MemberNetwork;
+import dev.binnacle.harness.network.MemberNetwork;
 import dev.binnacle.local.ManagedProcess;
 import java.io.IOException;
 import java.util.Objects;

@@ -2,17 +2,14 @@ package dev.binnacle.faults.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.faults.injection.FaultContext;
-import dev.binnacle.faults.nemesis.FaultRecord;
-import dev.binnacle.faults.nemesis.Nemesis;
-import dev.binnacle.faults.nemesis.ScheduledFault;
-import dev.binnacle.faults.network.Link;
-import dev.binnacle.faults.network.LinkImpairment;
-import dev.binnacle.faults.network.MemberNetwork;
-import dev.binnacle.faults.recording.HistoryRecorder;
-import dev.binnacle.faults.recording.OperationStatistics;
-import dev.binnacle.faults.recording.RecordedClient;
-import dev.binnacle.faults.recording.RunClock;
+import dev.binnacle.faults.nemesis.CampaignNemesis;
+import dev.binnacle.harness.injection.FaultContext;
+import dev.binnacle.harness.nemesis.FaultRecord;
+import dev.binnacle.harness.nemesis.RunClock;
+import dev.binnacle.harness.nemesis.ScheduledFault;
+import dev.binnacle.harness.network.Link;
+import dev.binnacle.harness.network.LinkImpairment;
+import dev.binnacle.harness.network.MemberNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,24 +28,19 @@ class OverlappingFaultsTest {
     private final RunClock clock = new RunClock();
     private final IdleProcessBackend backend = new IdleProcessBackend(1, member -> {}, new NetworkNeedingAllMembers());
     private CampaignCluster cluster;
-    private HistoryRecorder recorder;
-    private Nemesis nemesis;
+    private CampaignNemesis nemesis;
 
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
         CampaignClusterConfig plan = new CampaignClusterConfig(2, 500, false, false, directory.resolve("logs"));
         SystemUnderTest system = new SystemUnderTest("stand-in", "1", List.of(), List.of(), List.of(), Map.of());
         cluster = new CampaignCluster(system, backend, plan, directory);
-        recorder = new HistoryRecorder(directory, clock, new OperationStatistics());
         cluster.start();
-        RecordedClient adminClient = new RecordedClient(
-                recorder, new RecordedClient.MemberDirectory(cluster::members, backend::clientEndpoint), "admin", 0, 1);
-        nemesis = new Nemesis(new FaultContext(cluster, adminClient, Optional::empty, new Random(1)), clock, Map.of());
+        nemesis = new CampaignNemesis(new FaultContext<>(cluster, Optional::empty, new Random(1)), clock, Map.of());
     }
 
     @AfterEach
     void stop() throws IOException {
-        recorder.close();
         cluster.close();
     }
 

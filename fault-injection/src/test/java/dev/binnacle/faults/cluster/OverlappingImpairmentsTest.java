@@ -2,9 +2,9 @@ package dev.binnacle.faults.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.faults.network.Link;
-import dev.binnacle.faults.network.LinkImpairment;
-import dev.binnacle.faults.network.MemberNetwork;
+import dev.binnacle.harness.network.Link;
+import dev.binnacle.harness.network.LinkImpairment;
+import dev.binnacle.harness.network.MemberNetwork;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

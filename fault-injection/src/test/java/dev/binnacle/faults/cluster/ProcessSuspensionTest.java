@@ -2,14 +2,10 @@ package dev.binnacle.faults.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.faults.injection.Fault;
-import dev.binnacle.faults.injection.FaultContext;
 import dev.binnacle.faults.injection.FaultParser;
-import dev.binnacle.faults.injection.Verification;
-import dev.binnacle.faults.recording.HistoryRecorder;
-import dev.binnacle.faults.recording.OperationStatistics;
-import dev.binnacle.faults.recording.RecordedClient;
-import dev.binnacle.faults.recording.RunClock;
+import dev.binnacle.harness.cluster.Verification;
+import dev.binnacle.harness.injection.FaultContext;
+import dev.binnacle.harness.injection.InjectableFault;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -27,14 +23,11 @@ class ProcessSuspensionTest {
         CampaignClusterConfig config = new CampaignClusterConfig(1, 500, false, false, directory.resolve("logs"));
         SystemUnderTest system = new SystemUnderTest("stand-in", "1", List.of(), List.of(), List.of(), Map.of());
         IdleProcessBackend backend = new IdleProcessBackend(1);
-        try (CampaignCluster cluster = new CampaignCluster(system, backend, config, directory);
-                HistoryRecorder recorder = new HistoryRecorder(directory, new RunClock(), new OperationStatistics())) {
+        try (CampaignCluster cluster = new CampaignCluster(system, backend, config, directory)) {
             cluster.start();
-            var members = new RecordedClient.MemberDirectory(cluster::members, backend::clientEndpoint);
-            FaultContext context = new FaultContext(
-                    cluster, new RecordedClient(recorder, members, "admin", 0, 1), Optional::empty, new Random(1));
-            Fault first = FaultParser.parse(List.of(firstName, "all"));
-            Fault second = FaultParser.parse(List.of(secondName, "all"));
+            FaultContext<CampaignCluster> context = new FaultContext<>(cluster, Optional::empty, new Random(1));
+            InjectableFault<CampaignCluster> first = FaultParser.parse(List.of(firstName, "all"));
+            InjectableFault<CampaignCluster> second = FaultParser.parse(List.of(secondName, "all"));
             first.inject(context);
             second.inject(context);
 

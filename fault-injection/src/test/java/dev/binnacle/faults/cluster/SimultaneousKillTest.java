@@ -2,12 +2,8 @@ package dev.binnacle.faults.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.faults.injection.FaultContext;
 import dev.binnacle.faults.injection.FaultParser;
-import dev.binnacle.faults.recording.HistoryRecorder;
-import dev.binnacle.faults.recording.OperationStatistics;
-import dev.binnacle.faults.recording.RecordedClient;
-import dev.binnacle.faults.recording.RunClock;
+import dev.binnacle.harness.injection.FaultContext;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,17 +24,10 @@ class SimultaneousKillTest {
         List<CampaignCluster> clusters = new ArrayList<>();
         IdleProcessBackend backend = new IdleProcessBackend(1, stoppedMember -> recordRunningMembers(clusters.get(0)));
 
-        try (CampaignCluster cluster = new CampaignCluster(system, backend, plan, directory);
-                HistoryRecorder recorder = new HistoryRecorder(directory, new RunClock(), new OperationStatistics())) {
+        try (CampaignCluster cluster = new CampaignCluster(system, backend, plan, directory)) {
             clusters.add(cluster);
             cluster.start();
-            RecordedClient adminClient = new RecordedClient(
-                    recorder,
-                    new RecordedClient.MemberDirectory(cluster::members, backend::clientEndpoint),
-                    "admin",
-                    0,
-                    1);
-            FaultContext context = new FaultContext(cluster, adminClient, Optional::empty, new Random(1));
+            FaultContext<CampaignCluster> context = new FaultContext<>(cluster, Optional::empty, new Random(1));
             FaultParser.parse(List.of("kill", "all")).inject(context);
         }
 

@@ -3,7 +3,9 @@ package dev.binnacle.faults.injection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.binnacle.faults.host.Capability;
+import dev.binnacle.faults.cluster.CampaignCluster;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.injection.InjectableFault;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,7 +29,7 @@ class FaultParserTest {
     @ParameterizedTest
     @MethodSource("faultsOfTheHelpText")
     void every_fault_of_the_help_text_parses_and_requires_a_capability(String fault) {
-        Fault parsed = FaultParser.parse(List.of(fault.split(" ", -1)));
+        InjectableFault<CampaignCluster> parsed = FaultParser.parse(List.of(fault.split(" ", -1)));
 
         assertThat(fault).startsWith(parsed.name().split(" ", -1)[0]);
         assertThat(parsed.requiredCapabilities()).isNotEmpty();
@@ -49,17 +51,6 @@ class FaultParserTest {
         assertThatThrownBy(() -> FaultParser.parse(List.of(text.split(" ", -1))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "unplug one, disconnect",
-        "partition deaf one, partition block-inbound",
-        "partition mute one, partition block-outbound",
-        "shrink hastily one, shrink concurrently"
-    })
-    void former_names_are_accepted(String text, String name) {
-        assertThat(FaultParser.parse(List.of(text.split(" ", -1))).name()).isEqualTo(name);
     }
 
     @ParameterizedTest

@@ -3,7 +3,7 @@ package dev.binnacle.faults.liveness;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.faults.liveness.TimeLimit.WaitResult;
-import dev.binnacle.faults.recording.RunClock;
+import dev.binnacle.harness.nemesis.RunClock;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import java.util.List;

@@ -13,7 +13,7 @@ import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.faults.client.Endpoint;
 import dev.binnacle.faults.recording.OperationStatistics;
-import dev.binnacle.faults.recording.RunClock;
+import dev.binnacle.harness.nemesis.RunClock;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import io.grpc.MethodDescriptor;

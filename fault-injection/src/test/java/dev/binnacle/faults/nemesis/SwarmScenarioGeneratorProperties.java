@@ -2,10 +2,11 @@ package dev.binnacle.faults.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.faults.host.Capability;
 import dev.binnacle.faults.injection.FaultKinds;
 import dev.binnacle.faults.injection.FaultParser;
 import dev.binnacle.faults.workload.Workloads;
+import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.nemesis.ScheduledFault;
 import dev.binnacle.seeds.Seeds;
 import java.util.EnumSet;
 import java.util.List;

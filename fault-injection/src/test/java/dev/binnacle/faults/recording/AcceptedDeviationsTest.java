@@ -11,6 +11,7 @@ import dev.binnacle.faults.checks.HistoryCheck;
 import dev.binnacle.faults.client.CallResult;
 import dev.binnacle.faults.store.Deviation;
 import dev.binnacle.faults.store.StoreApi;
+import dev.binnacle.harness.nemesis.RunClock;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import java.nio.file.Path;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.checker.etcd.Watch;
 import dev.binnacle.faults.client.Endpoint;
+import dev.binnacle.harness.nemesis.RunClock;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.binnacle.faults.store;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.binnacle.faults.host.Capability;
+import dev.binnacle.harness.host.Capability;
 import dev.binnacle.local.MemberSpec;
 import dev.binnacle.local.Shell;
 import java.io.IOException;

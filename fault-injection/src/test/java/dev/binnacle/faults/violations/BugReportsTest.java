@@ -3,8 +3,8 @@ package dev.binnacle.faults.violations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.faults.checks.HistoryCheck;
-import dev.binnacle.faults.nemesis.FaultRecord;
-import dev.binnacle.faults.nemesis.ScheduledFault;
+import dev.binnacle.harness.nemesis.FaultRecord;
+import dev.binnacle.harness.nemesis.ScheduledFault;
 import dev.binnacle.reports.run.ValidatorResult;
 import java.nio.file.Files;
 import java.nio.file.Path;

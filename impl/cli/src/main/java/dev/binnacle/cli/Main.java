@@ -3,7 +3,6 @@ package dev.binnacle.cli;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.List;
 import java.util.ServiceLoader;
 import picocli.CommandLine;
@@ -33,7 +32,7 @@ public final class Main {
             return args.length == 0 ? ExitCodes.USAGE : ExitCodes.SUCCESS;
         }
         for (ServiceLoader.Provider<Subcommand> provider : commands()) {
-            if (isNamed(provider.type().getAnnotation(Command.class), args[0])) {
+            if (provider.type().getAnnotation(Command.class).name().equals(args[0])) {
                 Subcommand command = provider.get();
                 root.addSubcommand(command.prepare(out, err));
                 return execute(root, command, args);
@@ -45,10 +44,6 @@ public final class Main {
 
     private static List<ServiceLoader.Provider<Subcommand>> commands() {
         return ServiceLoader.load(Subcommand.class).stream().toList();
-    }
-
-    private static boolean isNamed(Command command, String name) {
-        return command.name().equals(name) || Arrays.asList(command.aliases()).contains(name);
     }
 
     private static int execute(CommandLine root, Subcommand command, String[] args) {

@@ -41,7 +41,9 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
         copy(module.resolve("src/main/package/conf/binnacle.yml"), root.resolve("conf/binnacle.yml"), false);
         copy(application.packageFiles.resolve(ALERT_RULES), root.resolve(ALERT_RULES), false);
         copy(repository.resolve("LICENSE"), root.resolve("LICENSE"), false);
-        copy(module.resolve("src/main/package/lib/jvm-options.sh"), root.resolve("lib/jvm-options.sh"), false);
+        for (String script : List.of("lib/jvm-options.sh", "lib/simulated-campaign.sh")) {
+            copy(module.resolve("src/main/package").resolve(script), root.resolve(script), false);
+        }
         copy(repository.resolve(".mvn/member.args"), root.resolve("lib/java.args"), false);
         copy(repository.resolve(".mvn/member-jdk23.args"), root.resolve("lib/java-23.args"), false);
         try (Stream<Path> jars = Files.list(module.resolve("target/lib"))) {

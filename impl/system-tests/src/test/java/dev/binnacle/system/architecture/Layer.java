@@ -40,6 +40,7 @@ enum Layer {
     BACKUPCOMMANDS,
     SIMULATION,
     MUTATION,
+    HARNESS,
     FAULTS,
     TESTING;
 
@@ -65,7 +66,8 @@ enum Layer {
             case TRANSPORT -> List.of(RAFT, TLS);
             case SIMULATION -> ofNodeAnd(NODE, HISTORY, CHECKER, TRANSLATION, SPEC);
             case MUTATION -> List.of(CLI, SIMULATION, SPEC);
-            case FAULTS -> List.of(CLI, LOCAL, STORE, BACKUP, SIMULATION, HISTORY, CHECKER, ETCD, TRANSLATION, REPORTS);
+            case HARNESS -> List.of(LOCAL, HISTORY, CHECKER);
+            case FAULTS -> List.of(CLI, LOCAL, STORE, BACKUP, HARNESS, HISTORY, CHECKER, ETCD, TRANSLATION, REPORTS);
             case TESTING ->
                 replicationAnd(
                         CLI,

@@ -204,6 +204,7 @@ class LayersTest {
                         Layer.TRANSPORT,
                         Layer.ETCD,
                         Layer.LOCAL,
+                        Layer.HARNESS,
                         Layer.FAULTS,
                         Layer.TESTING,
                         Layer.TLS))

@@ -17,7 +17,7 @@ import dev.binnacle.faults.client.WatchRecorder;
 import dev.binnacle.faults.recording.HistoryRecorder;
 import dev.binnacle.faults.recording.OperationStatistics;
 import dev.binnacle.faults.recording.RecordedClient;
-import dev.binnacle.faults.recording.RunClock;
+import dev.binnacle.harness.nemesis.RunClock;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import dev.binnacle.testing.EtcdCluster;

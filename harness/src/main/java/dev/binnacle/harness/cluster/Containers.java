@@ -1,0 +1,172 @@
+package dev.binnacle.harness.cluster;
+
+import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.InspectContainerResponse;
+import com.github.dockerjava.api.model.ContainerNetwork;
+import dev.binnacle.harness.network.MemberNetwork;
+import dev.binnacle.harness.network.NetnsNetwork;
+import dev.binnacle.local.Shell;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.testcontainers.DockerClientFactory;
+import org.testcontainers.containers.ContainerFetchException;
+import org.testcontainers.containers.ContainerLaunchException;
+import org.testcontainers.containers.GenericContainer;
+
+/**
+ * The containers of members, and the links between them. If the engine is local, their processes are visible on this
+ * machine, so their networks are manipulated from outside. Several members may start at once.
+ */
+public final class Containers implements AutoCloseable {
+    /** @param process empty if it is not visible on this machine */
+    private record LastStart(Optional<ProcessHandle> process, String address, String gateway) {}
+
+    private final DockerClient docker = DockerClientFactory.lazyClient();
+    private final Map<String, GenericContainer<?>> containers = new ConcurrentHashMap<>();
+    private final Map<String, LastStart> lastStarts = new ConcurrentHashMap<>();
+    private final NetnsNetwork network = new NetnsNetwork(new Namespaces());
+
+    /** Replaces the container of the member by a new one, whose output is appended to the log. */
+    public void start(String member, GenericContainer<?> container, Path log) throws IOException {
+        remove(member);
+        containers.put(member, container);
+        try {
+            container
+                    .withLogConsumer(frame -> append(log, frame.getUtf8String()))
+                    .start();
+        } catch (ContainerLaunchException | ContainerFetchException e) {
+            throw new IOException(member + " did not start: " + rootCauseMessage(e) + "; see " + log, e);
+        }
+        noteStart(member);
+    }
+
+    /** Starts the ended container of the member with the files that it had. */
+    public void startAgain(String member) throws IOException {
+        docker.startContainerCmd(id(member)).exec();
+        noteStart(member);
+    }
+
+    private synchronized void noteStart(String member) throws IOException {
+        InspectContainerResponse now = docker.inspectContainerCmd(id(member)).exec();
+        ContainerNetwork attached = now.getNetworkSettings().getNetworks().values().stream()
+                .findFirst()
+                .orElseGet(ContainerNetwork::new);
+        long pid = Objects.requireNonNullElse(now.getState().getPidLong(), 0L);
+        LastStart start = new LastStart(
+                ProcessHandle.of(pid),
+                Objects.requireNonNullElse(attached.getIpAddress(), ""),
+                Objects.requireNonNullElse(attached.getGateway(), ""));
+        if (pid != 0) {
+            LastStart earlier = lastStarts.put(member, start);
+            network.restoreRules(member);
+            if (earlier != null && !earlier.address().equals(start.address())) {
+                network.refreshRules();
+            }
+        }
+    }
+
+    /** Returns the message of the engine, which is the root cause of Testcontainers' exception. */
+    private static String rootCauseMessage(Throwable e) {
+        Throwable rootCause = e;
+        while (rootCause.getCause() != null) {
+            rootCause = rootCause.getCause();
+        }
+        return String.valueOf(rootCause.getMessage());
+    }
+
+    public static void append(Path log, String text) {
+        try {
+            Files.writeString(log, text, StandardCharsets.UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The engine's id of the member's container. */
+    public String id(String member) {
+        return Objects.requireNonNull(containers.get(member), member).getContainerId();
+    }
+
+    /** The first process of the container, if it runs. Only for a local engine. */
+    public Optional<ProcessHandle> process(String member) {
+        return Optional.ofNullable(lastStarts.get(member))
+                .flatMap(LastStart::process)
+                .filter(ProcessHandle::isAlive);
+    }
+
+    /** Removes the container of the member, if it has one. */
+    public void remove(String member) {
+        GenericContainer<?> old = containers.remove(member);
+        if (old != null) {
+            old.stop();
+        }
+    }
+
+    public MemberNetwork network() {
+        return network;
+    }
+
+    @Override
+    public void close() {
+        network.close();
+        List.copyOf(containers.keySet()).forEach(this::remove);
+    }
+
+    /** Accesses the network namespaces of containers, which exist as long as their processes. */
+    private final class Namespaces implements NetnsNetwork.NamespaceAccess {
+        private LastStart lastStart(String member) {
+            return Objects.requireNonNull(lastStarts.get(member), member);
+        }
+
+        @Override
+        public String address(String member) {
+            return lastStart(member).address();
+        }
+
+        @Override
+        public List<String> commandPrefix(String member) {
+            return process(member)
+                    .map(first -> List.of("nsenter", "-t", Long.toString(first.pid()), "-n"))
+                    .orElse(List.of());
+        }
+
+        private String ip(String member, String... arguments) throws IOException {
+            List<String> command = new ArrayList<>(commandPrefix(member));
+            if (command.isEmpty()) {
+                throw new IOException(member + " is not running");
+            }
+            command.add("ip");
+            command.addAll(List.of(arguments));
+            return Shell.run(command);
+        }
+
+        @Override
+        public void setLinkUp(String member, boolean isUp) throws IOException {
+            ip(member, "link", "set", "eth0", isUp ? "up" : "down");
+            if (isUp) {
+                ip(
+                        member,
+                        "route",
+                        "replace",
+                        "default",
+                        "via",
+                        lastStart(member).gateway());
+            }
+        }
+
+        @Override
+        public String linkState(String member) throws IOException {
+            return ip(member, "-o", "link", "show", "eth0");
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package dev.binnacle.harness.cluster;
+
+import java.util.Optional;
+
+/**
+ * Whether a fault was found to be in the expected state.
+ *
+ * @param evidence what was observed
+ */
+public record Verification(boolean isVerified, String evidence) {
+    public static Verification verified(String evidence) {
+        return new Verification(true, evidence);
+    }
+
+    public static Verification of(boolean isVerified, String evidence) {
+        return new Verification(isVerified, evidence);
+    }
+
+    /** @param failure what is wrong, if anything */
+    public static Verification verifiedUnless(Optional<String> failure, String evidence) {
+        return failure.map(failureText -> new Verification(false, failureText)).orElseGet(() -> verified(evidence));
+    }
+}

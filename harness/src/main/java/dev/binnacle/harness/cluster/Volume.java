@@ -1,0 +1,177 @@
+package dev.binnacle.harness.cluster;
+
+import dev.binnacle.local.Shell;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data directory of a member: a plain directory, or a file system on a loop device that can be filled, frozen,
+ * slowed down and shut down.
+ */
+public final class Volume {
+    private static final long SIZE_BYTES = 1L << 30; // sparse: uses only the space that is written
+    private static final long FREE_BYTES_WHEN_FULL = 64L << 10;
+    /** Calls EXT4_IOC_SHUTDOWN with flag 2, which does not even write ext4's journal. */
+    private static final String SHUTDOWN_SCRIPT =
+            "open(my $d, '<', $ARGV[0]) or die $!; my $f = pack('L', 2); ioctl($d, 0x8004587d, $f) or die $!";
+
+    /** Ends after the current freeze when it receives SIGTERM; otherwise the file system could stay frozen. */
+    private static final String FREEZE_LOOP =
+            "trap exit TERM; while :; do fsfreeze -f \"$0\"; sleep 0.15; fsfreeze -u \"$0\"; sleep 0.05; done";
+
+    private final Path directory;
+    private final @Nullable Path image; // null for a plain directory
+    private @Nullable Process freezeLoop;
+
+    private Volume(Path directory, @Nullable Path image) {
+        this.directory = directory;
+        this.image = image;
+    }
+
+    public static Volume inDirectory(Path directory) throws IOException {
+        Files.createDirectories(directory);
+        return new Volume(directory, null);
+    }
+
+    public static Volume onLoopDevice(Path directory, Path image) throws IOException {
+        Files.createDirectories(directory);
+        Files.createDirectories(image.getParent());
+        Shell.run("truncate", "-s", Long.toString(SIZE_BYTES), image.toString());
+        // No blocks reserved for root, since members may run as root.
+        Shell.run("mkfs.ext4", "-q", "-m", "0", "-E", "lazy_itable_init=1,nodiscard", image.toString());
+        Volume volume = new Volume(directory, image);
+        volume.mount();
+        return volume;
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    /** The member's data directory. */
+    public Path dataDirectory() {
+        return directory.resolve("data");
+    }
+
+    private void mount() throws IOException {
+        Shell.run("mount", "-o", "loop", String.valueOf(image), directory.toString());
+    }
+
+    /** Leaves less than 64 KiB of free space. */
+    public void fill() throws IOException {
+        FileStore store = Files.getFileStore(directory);
+        for (int fileNumber = 0; store.getUsableSpace() >= FREE_BYTES_WHEN_FULL && fileNumber < 20; fileNumber++) {
+            long size = Math.max(4096, store.getUsableSpace() - (16 << 10));
+            Shell.succeeds(
+                    "fallocate", "-l", Long.toString(size), ballast(fileNumber).toString());
+        }
+    }
+
+    /** Leaves at most {@code freeBytes} of free space, until {@link #freeSpace}. */
+    public void limitFreeSpace(long freeBytes) throws IOException {
+        long surplusBytes = Files.getFileStore(directory).getUsableSpace() - freeBytes;
+        if (surplusBytes > 0) {
+            Shell.run("fallocate", "-l", Long.toString(surplusBytes), ballast(0).toString());
+        }
+    }
+
+    private Path ballast(int fileNumber) {
+        return directory.resolve("ballast-" + fileNumber);
+    }
+
+    public boolean isFull() throws IOException {
+        return Files.getFileStore(directory).getUsableSpace() < FREE_BYTES_WHEN_FULL;
+    }
+
+    public void freeSpace() throws IOException {
+        for (int fileNumber = 0; fileNumber < 20; fileNumber++) {
+            Files.deleteIfExists(ballast(fileNumber));
+        }
+    }
+
+    /** Blocks all writes. */
+    public void freeze() throws IOException {
+        Shell.run("fsfreeze", "-f", directory.toString());
+    }
+
+    public void thaw() throws IOException {
+        Shell.run("fsfreeze", "-u", directory.toString());
+    }
+
+    /** Freezes the file system for three quarters of the time. */
+    public void slowDown() throws IOException {
+        freezeLoop = new ProcessBuilder("bash", "-c", FREEZE_LOOP, directory.toString())
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+    }
+
+    public boolean isSlow() {
+        return freezeLoop != null && freezeLoop.isAlive();
+    }
+
+    public void speedUp() {
+        if (freezeLoop != null) {
+            freezeLoop.destroy();
+            freezeLoop.onExit().join();
+            freezeLoop = null;
+            Shell.succeeds("fsfreeze", "-u", directory.toString()); // fails if it is not frozen at this moment
+        }
+    }
+
+    /** Makes every access fail. Data that was not synced is lost. */
+    public void cutPower() throws IOException {
+        Shell.run("perl", "-e", SHUTDOWN_SCRIPT, directory.toString());
+    }
+
+    /** Whether a write fails. */
+    public boolean isWriteFailing() {
+        try {
+            Path probe = directory.resolve("probe");
+            Files.writeString(probe, "alive", StandardCharsets.UTF_8);
+            Files.delete(probe);
+            return false;
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    /** Mounts the file system again with the data that was synced; all processes that use it must have ended. */
+    public void restorePower() throws IOException {
+        Shell.run("umount", directory.toString());
+        mount();
+        if (isWriteFailing()) {
+            mountCopy();
+        }
+        if (isWriteFailing() && !isFull()) {
+            throw new IOException("the disk at " + directory + " still fails after it was mounted again");
+        }
+    }
+
+    /**
+     * Another mount namespace, such as that of a container, can keep the failed file system alive, and a mount of the
+     * same image then gets that one again. Its last writes may come at any time, so they must not reach the new one.
+     */
+    private void mountCopy() throws IOException {
+        Path copy = Path.of(image + ".copy");
+        Shell.run("umount", directory.toString());
+        Shell.run("cp", "--sparse=always", String.valueOf(image), copy.toString());
+        Files.move(copy, Objects.requireNonNull(image), StandardCopyOption.REPLACE_EXISTING);
+        mount();
+    }
+
+    public void close() throws IOException {
+        speedUp();
+        if (image != null) {
+            Shell.succeeds("fsfreeze", "-u", directory.toString());
+            Shell.run("umount", directory.toString());
+            Files.deleteIfExists(image);
+        }
+    }
+}

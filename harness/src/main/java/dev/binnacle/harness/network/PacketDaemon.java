@@ -1,0 +1,91 @@
+package dev.binnacle.harness.network;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+
+/**
+ * A process in the network namespace of a member that delays, duplicates, corrupts and reorders the packets that
+ * iptables passes to it.
+ */
+public final class PacketDaemon implements AutoCloseable {
+    /** Marks the packets that the daemon sends itself. */
+    static final int OWN_MARK = 77;
+
+    private final Process process;
+    private final Path program;
+
+    private PacketDaemon(Process process, Path program) {
+        this.process = process;
+        this.program = program;
+    }
+
+    /**
+     * Returns when the daemon is connected to its queue.
+     *
+     * @param prefix a command that runs another one in the member's network namespace
+     */
+    static PacketDaemon start(List<String> prefix, int queue, LinkImpairment impairment) throws IOException {
+        Path program = Files.createTempFile("binnacle-packets", ".pl");
+        try (InputStream source =
+                Objects.requireNonNull(PacketDaemon.class.getResourceAsStream("packets.pl"), "packets.pl")) {
+            Files.write(program, source.readAllBytes());
+        }
+        List<String> command = new ArrayList<>(prefix);
+        command.addAll(
+                List.of("perl", program.toString(), Integer.toString(OWN_MARK), queueOptions(queue, impairment)));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        PacketDaemon daemon = new PacketDaemon(process, program);
+        BufferedReader output = process.inputReader();
+        String first = output.readLine();
+        if (!"ready".equals(first)) {
+            daemon.close();
+            throw new IOException("the packet daemon did not start: " + first);
+        }
+        return daemon;
+    }
+
+    /** The arguments of {@code packets.pl}. */
+    private static String queueOptions(int queue, LinkImpairment impairment) {
+        int delayMs = 0;
+        int jitterMs = 0;
+        int bytesPerSecond = 0;
+        double duplicateProbability = 0;
+        double corruptProbability = 0;
+        double reorderProbability = 0;
+        if (impairment instanceof LinkImpairment.Delay delay) {
+            delayMs = delay.delayMs();
+            jitterMs = delay.jitterMs();
+        } else if (impairment instanceof LinkImpairment.Bandwidth bandwidth) {
+            bytesPerSecond = bandwidth.bytesPerSecond();
+        } else if (impairment instanceof LinkImpairment.PacketErrors packetErrors) {
+            delayMs = packetErrors.reorderProbability() > 0 ? 30 : 0; // reordering needs other packets that wait
+            duplicateProbability = packetErrors.duplicateProbability();
+            corruptProbability = packetErrors.corruptProbability();
+            reorderProbability = packetErrors.reorderProbability();
+        }
+        return String.format(
+                Locale.ROOT,
+                "%d:%d:%d:%d:%.3f:%.3f:%.3f",
+                queue,
+                delayMs,
+                jitterMs,
+                bytesPerSecond,
+                duplicateProbability,
+                corruptProbability,
+                reorderProbability);
+    }
+
+    @Override
+    public void close() {
+        process.destroy();
+        process.onExit().join();
+        program.toFile().delete();
+    }
+}

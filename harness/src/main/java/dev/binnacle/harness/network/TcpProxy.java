@@ -1,0 +1,110 @@
+package dev.binnacle.harness.network;
+
+import dev.binnacle.local.TcpRelay;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A proxy in front of a port of a member. Each direction of a connection is a link that can be cut, reset,
+ * delayed or slowed down. The data on a cut link is delivered after healing, as TCP's retransmissions would do.
+ */
+public final class TcpProxy implements AutoCloseable {
+    private static final long POLL_INTERVAL_MS = 5;
+
+    /** Tells from which member a connection comes. */
+    public interface Callers {
+        Optional<String> memberOf(Socket caller) throws IOException;
+    }
+
+    private final String member;
+    private final Callers callers;
+    private final Function<Link, @Nullable LinkImpairment> impairments;
+    private final Random random; // for the jitter of delays
+    private final TcpRelay relay;
+
+    public TcpProxy(
+            String member,
+            int target,
+            Callers callers,
+            Function<Link, @Nullable LinkImpairment> impairments,
+            Random random)
+            throws IOException {
+        this.member = member;
+        this.callers = callers;
+        this.impairments = impairments;
+        this.random = random;
+        this.relay = new TcpRelay(new ServerSocket(0, 100, InetAddress.getLoopbackAddress()), target, this::route);
+    }
+
+    public int port() {
+        return relay.port();
+    }
+
+    private TcpRelay.Route route(Socket caller) throws IOException, InterruptedException {
+        String from = callers.memberOf(caller).orElse("unknown");
+        Link requestLink = new Link(from, member);
+        Link responseLink = new Link(member, from);
+        awaitUncut(requestLink); // as for a SYN packet and its acknowledgement
+        awaitUncut(responseLink);
+        LinkImpairment atOpening = impairments.apply(requestLink);
+        BooleanSupplier isHanging = () -> hangsSince(atOpening, impairments.apply(requestLink));
+        return new TcpRelay.Route(direction(requestLink, isHanging), direction(responseLink, isHanging));
+    }
+
+    @SuppressWarnings("ReferenceEquality") // each fault has an impairment of its own
+    private static boolean hangsSince(@Nullable LinkImpairment atOpening, @Nullable LinkImpairment now) {
+        return now instanceof LinkImpairment.HangConnections && now != atOpening;
+    }
+
+    /** What the proxy reads at once counts as a packet. */
+    private TcpRelay.Direction direction(Link link, BooleanSupplier isHanging) {
+        return new TcpRelay.Direction(bytes -> {}, (sizeBytes, readNs) -> {
+            while (isHanging.getAsBoolean()
+                    || (impairments.apply(link) instanceof LinkImpairment.DropLarge limit
+                            && sizeBytes > limit.sizeBytesMax())) {
+                Thread.sleep(POLL_INTERVAL_MS);
+            }
+            return applyImpairment(link, sizeBytes, readNs);
+        });
+    }
+
+    private void awaitUncut(Link link) throws InterruptedException {
+        while (impairments.apply(link) instanceof LinkImpairment.Cut) {
+            Thread.sleep(POLL_INTERVAL_MS);
+        }
+    }
+
+    /** Waits as the impairment of the link requires. Returns false if the connection is to be reset. */
+    private boolean applyImpairment(Link link, int sizeBytes, long readNs) throws InterruptedException {
+        awaitUncut(link);
+        LinkImpairment impairment = impairments.apply(link);
+        if (impairment instanceof LinkImpairment.Delay delay) {
+            long dueNs = readNs + TimeUnit.MILLISECONDS.toNanos(delay.delayMs());
+            waitUntil(dueNs + (long) ((random.nextDouble() * 2 - 1) * TimeUnit.MILLISECONDS.toNanos(delay.jitterMs())));
+        } else if (impairment instanceof LinkImpairment.Bandwidth bandwidth) {
+            waitUntil(System.nanoTime() + TimeUnit.SECONDS.toNanos(sizeBytes) / bandwidth.bytesPerSecond());
+        }
+        return !(impairment instanceof LinkImpairment.Reset);
+    }
+
+    /** Unlike a sleep, this does not round up to milliseconds. */
+    private static void waitUntil(long dueNs) {
+        while (dueNs - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(dueNs - System.nanoTime());
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        relay.close();
+    }
+}
