@@ -44,7 +44,7 @@
     <module>impl/simulation</module>
     <module>impl/mutation</module>
     <module>reports</module>
-    <module>harness</module>
+    <module>fault-injection/harness</module>
     <module>fault-injection</module>
     <module>impl/testing</module>
     <module>impl/system-tests</module>
