@@ -58,6 +58,9 @@ public record BinnacleBuild(Path root, Path jar, String version) {
             classPath = jar.resolveSibling("binnacle.jar").toString();
             command.add("-Djava.library.path=" + jar.resolveSibling("native"));
         }
+        if (javaOptions.contains("-XX:+UseSerialGC")) { // the JVM would refuse a second one from JAVA_TOOL_OPTIONS
+            command.addAll(List.of("-XX:-UseG1GC", "-XX:-UseParallelGC", "-XX:-UseZGC", "-XX:-UseShenandoahGC"));
+        }
         command.addAll(javaOptions);
         command.addAll(List.of("-cp", classPath, "dev.binnacle.server.MemberProcess", "server"));
         return command;

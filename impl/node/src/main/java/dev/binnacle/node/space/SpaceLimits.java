@@ -157,11 +157,6 @@ public final class SpaceLimits implements SpaceApi, StoreObserver {
         return fullness != Fullness.ROOMY;
     }
 
-    /** Whether the member refuses writes for lack of space. */
-    public boolean isFull() {
-        return fullness.isAtLeast(Fullness.FULL);
-    }
-
     public boolean hasAmpleDiskSpace() {
         return ofDisk == Fullness.ROOMY;
     }
