@@ -1,5 +1,8 @@
 package dev.binnacle.datadir;
 
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.file.DirectoryTree;
+import dev.binnacle.statemachine.file.Mounts;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.replication.config.MemberPaths;
 import java.io.IOException;
@@ -43,6 +46,25 @@ public record DataDir(Path root, Path wal) {
 
     public Path database() {
         return paths().database();
+    }
+
+    /** An empty {@link #database} is none, because it may be a mount point. */
+    public boolean hasDatabaseFiles() throws IOException {
+        return !Mounts.filesIn(database()).isEmpty();
+    }
+
+    /**
+     * Moves a finished database to {@link #database}. If that is a mount point, the entries arrive one by one, and the
+     * first of them is the whole data.
+     */
+    public void takeDatabase(Path built) throws IOException {
+        if (DurableFiles.exists(database())) {
+            for (Path data : DirectoryTree.list(built, entry -> String.valueOf(entry.getFileName()).startsWith("db-"))) {
+                Mounts.move(data, database().resolve(data.getFileName()));
+            }
+        }
+        Mounts.move(built, database());
+        DurableFiles.DISK.forceDirectory(member());
     }
 
     /** The log of a member that was taken over from etcd. */

@@ -129,11 +129,15 @@ public final class EtcdDatabase implements AutoCloseable {
     /** Copies the version of the cluster and the target of a downgrade. */
     void copyClusterTo(StorageBackend target) throws IOException {
         source.forEach(Table.CLUSTER.bucket(), (key, value) -> {
-            boolean isCancelledDowngrade = EtcdRecordCodec.text(value).endsWith("\"enabled\":false}");
-            if (!isCancelledDowngrade) {
+            if (!isCancelledDowngrade(key, value)) {
                 target.put(Table.CLUSTER, key, value);
             }
         });
+    }
+
+    private static boolean isCancelledDowngrade(byte[] key, byte[] value) {
+        return EtcdRecordCodec.text(key).equals("downgrade")
+                && !Boolean.parseBoolean(EtcdMembers.text(EtcdMembers.json(ByteString.copyFrom(value)), "enabled"));
     }
 
     /**

@@ -35,6 +35,23 @@ record EtcdLog(WalIdentity identity, WalHardState hardState, long lastIndex, Ent
         return new Scan(files.after(snapshot.index()), snapshot).run();
     }
 
+    /** Whether a request or a snapshot follows {@code index}. It may be one that a later entry has replaced. */
+    static boolean goesOnAfter(EtcdWalFiles files, long index) throws IOException {
+        EtcdWalReader reader = new EtcdWalReader(files.after(index));
+        for (WalRecord record = reader.next(); record != null; record = reader.next()) {
+            if (record.getType() == EtcdWalReader.ENTRY) {
+                WalEntry entry = WalEntry.parseFrom(record.getData());
+                if (entry.getIndex() > index && !entry.getData().isEmpty()) {
+                    return true;
+                }
+            } else if (record.getType() == EtcdWalReader.SNAPSHOT
+                    && WalSnapshot.parseFrom(record.getData()).getIndex() > index) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private static final class Scan {
         private final List<WalFile> files;
         private final EtcdWalReader reader;

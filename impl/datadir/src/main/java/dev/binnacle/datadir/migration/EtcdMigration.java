@@ -14,7 +14,6 @@ import dev.binnacle.wal.chronicle.ChronicleLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -97,6 +96,21 @@ public final class EtcdMigration {
         }
     }
 
+    /**
+     * Whether the log in the {@code --wal-dir} of {@code dataDir} has a request or a snapshot that etcd's {@code
+     * database} lacks. Changes no file.
+     */
+    public static boolean hasLaterEntries(Path database, DataDir dataDir) throws IOException {
+        List<Path> walFiles = EtcdWalFiles.list(dataDir.wal());
+        if (walFiles.isEmpty()) {
+            throw new IOException("the last writes of a member are in its log, and there is none in " + dataDir.wal());
+        }
+        try (EtcdWalFiles wal = EtcdWalFiles.open(walFiles, EtcdWalFiles.Lock.SHARED);
+                EtcdDatabase applied = new EtcdDatabase(new BoltReader(database, Files.size(database)))) {
+            return EtcdLog.goesOnAfter(wal, applied.appliedIndex());
+        }
+    }
+
     private static boolean isDue(DataDir dataDir, boolean isGuarded) throws IOException, StartException {
         Path etcdDatabase = etcdDatabase(dataDir);
         if (new EtcdReturn(dataDir).isUnfinished()) {
@@ -108,7 +122,7 @@ public final class EtcdMigration {
             return false;
         }
         boolean hasEtcdDatabase = DurableFiles.exists(etcdDatabase);
-        if (DurableFiles.exists(dataDir.database())) {
+        if (dataDir.hasDatabaseFiles()) {
             if (hasEtcdDatabase) {
                 checkUnchanged(dataDir);
             }
@@ -186,7 +200,7 @@ public final class EtcdMigration {
     }
 
     private CopiedRecords write(EtcdMemberData data, DataDir target) throws IOException {
-        Invariant.check(!DurableFiles.exists(target.database()), "a move replaces no database of Binnacle");
+        Invariant.check(!target.hasDatabaseFiles(), "a move replaces no database of Binnacle");
         MovedMemberWriter writer = new MovedMemberWriter(data, config);
         Path log = target.walAfterMove();
         Path newDatabase = unfinished(target.database());
@@ -199,8 +213,9 @@ public final class EtcdMigration {
             writer.writeLog(newLog);
             MigrationRecord.write(target.migrationRecord(), transactionOfEtcd(dataDir));
             DirectoryTree.writeFile(target.record(), written.record().encode());
-            rename(newLog, log, target.wal());
-            rename(newDatabase, target.database(), target.member());
+            DurableFiles.DISK.rename(newLog, log);
+            DurableFiles.DISK.forceDirectory(target.wal());
+            target.takeDatabase(newDatabase);
             return written.records();
         } finally {
             DirectoryTree.delete(newDatabase);
@@ -212,8 +227,4 @@ public final class EtcdMigration {
         return path.resolveSibling(path.getFileName() + UNFINISHED_SUFFIX);
     }
 
-    private static void rename(Path from, Path to, Path parent) throws IOException {
-        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
-        DurableFiles.DISK.forceDirectory(parent);
-    }
 }

@@ -1,5 +1,6 @@
 package dev.binnacle.datadir.migration;
 
+import dev.binnacle.statemachine.file.Mounts;
 import dev.binnacle.backend.DataFileReader;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.ReturnNote;
@@ -220,7 +221,7 @@ public final class EtcdReturn {
             for (Path entry : entries.toList()) {
                 // A log on a file system of its own has lost+found beside it.
                 if (!entry.equals(aside) && !entry.endsWith("lost+found") && !stays.test(entry)) {
-                    DurableFiles.DISK.rename(entry, DirectoryTree.unusedName(aside.resolve(entry.getFileName())));
+                    Mounts.move(entry, DirectoryTree.unusedName(aside.resolve(entry.getFileName())));
                 }
             }
         }

@@ -1,5 +1,6 @@
 package dev.binnacle.datadir.migration;
 
+import dev.binnacle.statemachine.file.FreeSpace;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.replication.config.StartException;
@@ -188,8 +189,10 @@ public final class MoveForecast {
     private void checkDisk(Path directory, long sizeBytes) throws IOException {
         DiskSpace space = machine.diskSpace.apply(directory);
         long neededBytes = sizeBytes + space.reserveBytes();
-        facts.add("disk: needs up to " + mib(neededBytes) + " MiB in " + directory + ", and has "
-                + mib(space.freeBytes()) + " MiB");
+        facts.add("disk: needs up to " + mib(neededBytes) + " MiB in " + directory
+                + (new FreeSpace(space.freeBytes()).isKnown()
+                        ? ", and has " + mib(space.freeBytes()) + " MiB"
+                        : ", whose file system reports no size"));
         if (space.freeBytes() < neededBytes) {
             obstacles.add(
                     "the disk is too full; free " + mib(neededBytes - space.freeBytes()) + " MiB in " + directory);

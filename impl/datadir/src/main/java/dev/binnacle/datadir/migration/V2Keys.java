@@ -72,8 +72,7 @@ final class V2Keys {
         } else if (path.startsWith(CLIENT_DIRECTORY)) {
             switch (request.getMethod()) {
                 case "PUT" -> put(path, request);
-                // The name of the new key is an index of etcd's store. Only the deletion of its directory removes it
-                // here.
+                // The new key is named after an index of etcd's store, so only deleting its directory removes it here.
                 case "POST" ->
                     nodes.put(path + "/(a key in order, " + Long.toHexString(request.getId()) + ")", nodeOf(request));
                 case "DELETE" -> delete(path, request);

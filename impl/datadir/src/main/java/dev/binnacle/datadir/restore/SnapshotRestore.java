@@ -1,5 +1,6 @@
 package dev.binnacle.datadir.restore;
 
+import dev.binnacle.statemachine.file.Mounts;
 import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.backup.format.TableChange;
@@ -23,7 +24,6 @@ import dev.binnacle.store.storage.StorageBackend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,16 +90,31 @@ public final class SnapshotRestore {
                     toDatabase(contents, unfinished.database(), StoreFiles.backendConfig(config), members, bump);
             EtcdGuard.install(unfinished);
             DiskFiles.markRestored(unfinished.paths(), record);
-            // An empty member has a record. The move replaces only an empty directory.
-            if (DirectoryTree.list(dataDir.member(), any -> true).equals(List.of(dataDir.record()))) {
-                Files.delete(dataDir.record());
-            }
-            Files.move(unfinished.member(), dataDir.member(), StandardCopyOption.ATOMIC_MOVE);
-            DurableFiles.DISK.forceDirectory(dataDir.root());
+            moveIn(unfinished, dataDir);
             return restored;
         } finally {
             DirectoryTree.delete(unfinished.root());
         }
+    }
+
+    /** Mount points take the files one by one. The database comes first, so that the record never lacks it. */
+    private static void moveIn(DataDir restored, DataDir dataDir) throws IOException {
+        List<Path> present = Mounts.filesIn(dataDir.member());
+        if (!List.of(dataDir.record()).containsAll(present)) { // an empty member has a record
+            throw new IOException(dataDir.member() + " is not empty; move its files away");
+        }
+        Files.deleteIfExists(dataDir.record());
+        if (DurableFiles.exists(dataDir.member())
+                && DirectoryTree.list(dataDir.member(), any -> true).isEmpty()
+                && !Files.isSymbolicLink(dataDir.member())
+                && Mounts.areSame(dataDir.member(), dataDir.root())) {
+            Files.delete(dataDir.member());
+        }
+        if (DurableFiles.exists(dataDir.member())) {
+            dataDir.takeDatabase(restored.database());
+        }
+        Mounts.move(restored.member(), dataDir.member());
+        DurableFiles.DISK.forceDirectory(dataDir.root());
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.binnacle.node.space;
 
+import dev.binnacle.statemachine.file.FreeSpace;
 import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.etcd.rpc.SpaceApi;
 import dev.binnacle.node.apply.StoreObserver;
@@ -54,6 +55,7 @@ public final class SpaceLimits implements SpaceApi, StoreObserver {
     private volatile Fullness ofDisk = Fullness.ROOMY;
     private volatile Fullness ofQuota = Fullness.ROOMY;
     private volatile Fullness ofHeap = Fullness.ROOMY;
+    private volatile boolean isDiskKnown = true;
     private volatile long spareDiskBytes;
     private volatile long heapBytes;
 
@@ -119,7 +121,9 @@ public final class SpaceLimits implements SpaceApi, StoreObserver {
                 .help("By how much the store can grow until a limit refuses writes.")
                 .labelNames("limit")
                 .callback(gauge -> {
-                    gauge.call((double) spareDiskBytes, "disk");
+                    if (isDiskKnown) {
+                        gauge.call((double) spareDiskBytes, "disk");
+                    }
                     gauge.call((double) (heapBytesMax - heapBytes), "heap");
                     if (quotaBytes < Long.MAX_VALUE) {
                         gauge.call((double) (quotaBytes - gauges.size().usedBytes()), "quota");
@@ -247,6 +251,7 @@ public final class SpaceLimits implements SpaceApi, StoreObserver {
             diskMeasuredNs = nowNs;
             DiskSpace disk = gauges.diskSpace();
             long reserveBytes = disk.reserveBytes() + Math.min(size.fileBytes(), REWRITE_BYTES_MAX);
+            isDiskKnown = new FreeSpace(disk.freeBytes()).isKnown();
             spareDiskBytes = disk.freeBytes() - reserveBytes;
             ofDisk = ofDisk.ofDisk(disk.freeBytes(), reserveBytes);
         }

@@ -1,8 +1,13 @@
 package dev.binnacle.replication.disk;
 
+import java.util.function.Function;
+import java.nio.file.StandardOpenOption;
+import java.nio.channels.FileChannel;
+import java.nio.ByteBuffer;
+import dev.binnacle.statemachine.file.Mounts;
+import dev.binnacle.statemachine.file.FreeSpace;
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.replication.config.MemberPaths;
-import dev.binnacle.replication.storage.DiskSpace;
 import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.statemachine.file.DurableFiles;
 import java.io.IOException;
@@ -25,6 +30,9 @@ final class SetAsideFiles {
     /** The new data takes about as much as the old, and needs as much again to compact its files. */
     private static final int FREE_SPACE_FACTOR = 2;
 
+    private static final int PROBE_BYTES = 64 << 10;
+
+    private final Function<Path, FreeSpace> freeSpace;
     private final Part log;
     private final Part database;
 
@@ -39,12 +47,17 @@ final class SetAsideFiles {
     }
 
     SetAsideFiles(MemberPaths dataDir, DatabaseNames names) throws IOException {
+        this(dataDir, names, FreeSpace::of);
+    }
+
+    SetAsideFiles(MemberPaths dataDir, DatabaseNames names, Function<Path, FreeSpace> freeSpace) throws IOException {
+        this.freeSpace = freeSpace;
         this.log = new Part(dataDir.log(), MemberPaths.setAsideByHealing(dataDir.wal()), MemberPaths::isOfLog);
         Path kv = dataDir.database();
-        boolean isOnOtherDisk = DurableFiles.exists(kv) && !DiskSpace.isShared(kv, dataDir.member());
-        Path aside = isOnOtherDisk
-                ? MemberPaths.setAsideByHealing(kv)
-                : MemberPaths.setAsideByHealing(dataDir.member()).resolve(kv.getFileName());
+        Path folder = MemberPaths.setAsideByHealing(dataDir.member());
+        boolean isOwnVolume = DurableFiles.exists(kv)
+                && !Mounts.areSame(kv, DurableFiles.exists(folder) ? folder : dataDir.member());
+        Path aside = isOwnVolume ? MemberPaths.setAsideByHealing(kv) : folder.resolve(kv.getFileName());
         this.database = new Part(kv, aside, names::isOwn);
     }
 
@@ -76,23 +89,29 @@ final class SetAsideFiles {
         remove(database, isKept);
     }
 
-    /** Fails if the disk does not tell its free space: that is no reason to delete. */
+    /** False only if the disk is known to lack the space: a guess is no reason to delete. */
     boolean hasRoom() throws IOException {
         long neededBytes = 0;
         for (Path entry : database.files()) {
             neededBytes += FREE_SPACE_FACTOR * sizeOf(entry);
         }
-        if (!DurableFiles.exists(database.directory)) {
-            return true;
+        long freeBytes = freeSpace.apply(database.directory).bytes();
+        return freeBytes >= neededBytes || (freeBytes == 0 && takesSmallFile(database.directory));
+    }
+
+    /** A failed question for the free space gives 0 as well, so a write must confirm that answer. */
+    private static boolean takesSmallFile(Path directory) {
+        try (FileChannel probe = FileChannel.open(
+                directory.resolve("space-probe"),
+                StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE,
+                StandardOpenOption.DELETE_ON_CLOSE)) {
+            boolean isWhole = probe.write(ByteBuffer.allocate(PROBE_BYTES)) == PROBE_BYTES;
+            probe.force(false);
+            return isWhole;
+        } catch (IOException e) {
+            return false;
         }
-        DiskSpace space = DiskSpace.of(database.directory);
-        if (space.freeBytes() == 0) {
-            space = DiskSpace.of(database.directory); // a call that fails also gives 0
-        }
-        if (space.sizeBytes() == 0) {
-            throw new IOException("the disk of " + database.directory + " does not tell its free space");
-        }
-        return space.freeBytes() >= neededBytes;
     }
 
     private static void remove(Part part, boolean isKept) throws IOException {
@@ -105,7 +124,7 @@ final class SetAsideFiles {
         }
         for (Path entry : entries) {
             if (isKept) {
-                DurableFiles.DISK.rename(entry, DirectoryTree.unusedName(part.aside.resolve(entry.getFileName())));
+                Mounts.move(entry, DirectoryTree.unusedName(part.aside.resolve(entry.getFileName())));
             } else {
                 DirectoryTree.delete(entry);
             }

@@ -18,7 +18,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -32,11 +31,6 @@ public class DurableFiles {
 
     /** The mode of directories with data of the store. */
     public static final FileAttribute<?>[] OWNER_ONLY_DIRECTORY = mode("rwx------");
-
-    /** Kept free while a file is written, for the write-ahead log: a member stops if its log cannot grow. */
-    private static final long SPACE_FOR_LOG_BYTES_MAX = 16L << 20;
-
-    private static final long SPACE_FOR_LOG_BYTES_MIN = 1L << 20;
 
     protected DurableFiles() {}
 
@@ -113,24 +107,9 @@ public class DurableFiles {
         }
     }
 
-    /**
-     * Checks that a file of {@code sizeBytes} bytes fits into {@code directory} and leaves space for the log, the more
-     * the longer the file takes.
-     *
-     * @param what is written there, for the message
-     */
+    /** As {@link FreeSpace#require}, with the space that is free now. */
     public static void requireSpace(Path directory, long sizeBytes, String what) throws IOException {
-        long freeBytes = directory.toFile().getUsableSpace();
-        long neededBytes = sizeBytes + Math.min(SPACE_FOR_LOG_BYTES_MAX, SPACE_FOR_LOG_BYTES_MIN + sizeBytes / 8);
-        if (freeBytes < neededBytes) {
-            throw new IOException(String.format(
-                    Locale.ROOT,
-                    "%s needs %,d MB in %s, but only %,d MB are free; free space on this disk",
-                    what,
-                    neededBytes / 1_000_000,
-                    directory,
-                    freeBytes / 1_000_000));
-        }
+        FreeSpace.of(directory).require(directory, sizeBytes, what);
     }
 
     /** Atomically replaces {@code to} by {@code from}, which must be on the same file system. */
