@@ -1,5 +1,7 @@
 package dev.binnacle.backupcommands;
 
+import dev.binnacle.backup.read.Liveness;
+import java.util.Optional;
 import dev.binnacle.backup.console.OpenBackup;
 import dev.binnacle.backup.format.BackupFile;
 import dev.binnacle.backup.format.BackupKey;
@@ -25,7 +27,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "verify",
         description = "Reads all files, restores into a scratch folder, and compares with the hashes of the cluster.",
-        footer = {"", "Exit codes: 0 verified, 1 damaged or unreadable, 2 a key, a base or a hash is lacking."})
+        footer = {
+            "",
+            "Exit codes: 0 verified; 1 damaged, unreadable, or not written for an hour;",
+            "2 a key, a base or a hash is lacking."
+        })
 final class VerifyCommand extends BackupTask {
     @Option(names = "--timeline", paramLabel = "<n>", description = "Only this timeline.")
     private String timeline = "";
@@ -41,6 +47,9 @@ final class VerifyCommand extends BackupTask {
             paramLabel = "<dir>",
             description = "Folder with room for a database and its changes (default: $TMPDIR or /tmp).")
     private Path scratchDir = Path.of(System.getenv().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir")));
+
+    @Option(names = "--archived", description = "Accept a backup that no cluster writes any more.")
+    private boolean isArchived;
 
     @Option(names = "--read-only", description = "Write no note of the verified point, which retention would keep.")
     private boolean isReadOnly;
@@ -62,6 +71,8 @@ final class VerifyCommand extends BackupTask {
                 ? Long.MIN_VALUE
                 : OpenBackup.timeOf("--since", since).toEpochMilli();
         Catalog catalog = backup.readCatalog();
+        Optional<String> silence =
+                isArchived ? Optional.empty() : Liveness.silence(catalog, System.currentTimeMillis());
         List<TimelineFolder> timelines = catalog.select(timeline);
         // The verdict is about the timeline that was written last, which need not have the highest number.
         TimelineFolder current = StateFinder.newestTimeline(catalog, System.currentTimeMillis())
@@ -92,9 +103,20 @@ final class VerifyCommand extends BackupTask {
                 record(folder, result.matches().get(result.matches().size() - 1), err);
             }
         }
-        out.println(
-                isDamaged ? "DAMAGED" : remedies.isEmpty() ? "VERIFIED" : "UNKNOWN: " + String.join("; ", remedies));
-        return isDamaged ? ExitCodes.FAILURE : remedies.isEmpty() ? ExitCodes.SUCCESS : ExitCodes.UNDECIDED;
+        return printVerdict(isDamaged, silence, remedies, out);
+    }
+
+    private static int printVerdict(boolean isDamaged, Optional<String> silence, List<String> remedies, PrintStream out) {
+        silence.ifPresent(text -> out.println("ENDED: " + text + ". Check the clocks, and that the members run with"
+                + " this --backup-url. For a backup that has ended on purpose, add --archived"));
+        if (isDamaged) {
+            out.println("DAMAGED");
+        }
+        if (isDamaged || silence.isPresent()) {
+            return ExitCodes.FAILURE;
+        }
+        out.println(remedies.isEmpty() ? "VERIFIED" : "UNKNOWN: " + String.join("; ", remedies));
+        return remedies.isEmpty() ? ExitCodes.SUCCESS : ExitCodes.UNDECIDED;
     }
 
     /** A match before a gap says nothing about the states after it, which may not even have a base. */
