@@ -45,6 +45,17 @@
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-diagnosis</artifactId>
     </dependency>
+    <!-- Reads a stopped member. The output of these commands is data, so nothing may log. -->
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-datadir</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>ch.qos.logback</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>

@@ -8,7 +8,9 @@ import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.log.LogSetup;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.disk.DataDirOwner;
+import dev.binnacle.datadir.disk.ScratchFolder;
 import dev.binnacle.datadir.disk.StoppedMember;
+import dev.binnacle.datadir.disk.UnusableLogException;
 import dev.binnacle.datadir.migration.EtcdReturn;
 import dev.binnacle.datadir.restore.SnapshotFile;
 import dev.binnacle.replication.config.StartException;
@@ -31,6 +33,7 @@ import picocli.CommandLine.Parameters;
         name = "export",
         description = {
             "Writes the data of a stopped member into a snapshot, as 'etcdctl snapshot save' does with a running one.",
+            "It has every write in the member's log, so also those whose confirmation the member has not seen.",
             "Both 'etcdutl snapshot restore' and 'binnacle restore' read it.",
             "The data dir, of Binnacle or of etcd, stays as it is. A scratch folder beside FILE is used meanwhile.",
             "It also reads a running member of Binnacle whose log stands still, such as one without a majority.",
@@ -39,7 +42,8 @@ import picocli.CommandLine.Parameters;
         },
         footer = {
             "",
-            "Members can stop at different revisions. If all were stopped, export each and use the newest.",
+            "Members can stop at different entries. If all were stopped, export each and use the newest: the one with",
+            "the highest term, and among those the highest index. A higher revision alone does not make it newer.",
             "",
             "Examples:",
             "  binnacle export backup.db --data-dir /var/lib/binnacle",
@@ -87,7 +91,7 @@ public final class ExportCommand extends DataDirCommand {
                     owner.giveFiles();
                 }
             } else {
-                out().printf(Locale.ROOT, "exported revision %d into %s%n", export(config, target), target);
+                out().println(export(config, target));
                 owner.give(target);
             }
             return ExitCodes.SUCCESS;
@@ -106,7 +110,7 @@ public final class ExportCommand extends DataDirCommand {
         if (toEtcd.isUnfinished()) {
             toEtcd.finish();
             state = "as the interrupted command had prepared it";
-        } else if (Files.isDirectory(dataDir.etcdSnap()) && !Files.exists(dataDir.database())) {
+        } else if (Files.isDirectory(dataDir.etcdSnap()) && !dataDir.hasDatabaseFiles()) {
             out().printf("%s is already a data dir of etcd%n", dataDir.root());
             return;
         } else if (dropsLaterWrites) {
@@ -128,16 +132,27 @@ public final class ExportCommand extends DataDirCommand {
                         DataDir.setAsideByReturn(dataDir.wal()));
     }
 
-    /** Returns the revision of the snapshot. */
-    private static long export(MemberConfig config, Path file) throws StartException, IOException {
+    /** Returns the report. */
+    private static String export(MemberConfig config, Path file) throws StartException, IOException {
         SnapshotFile.requireAbsent(file);
         try (ScratchFolder scratch = new ScratchFolder(file.toAbsolutePath().resolveSibling(""))) {
             return StoppedMember.read(config, scratch.path(), member -> {
                 try (CopyStream database = member.openEtcdDatabase()) {
                     SnapshotFile.write(database, file);
                 }
-                return member.view().revision();
+                return String.format(
+                        Locale.ROOT,
+                        "the log ends in term %d at index %d%nexported revision %d into %s",
+                        member.end().term(),
+                        member.end().index(),
+                        member.view().revision(),
+                        file);
             });
+        } catch (UnusableLogException e) {
+            throw new IOException(
+                    e.getMessage() + ". If the member has a --wal-dir, pass it. If its log is lost,"
+                            + " 'binnacle restore --without-wal' reads the database alone",
+                    e);
         } catch (AccessDeniedException e) {
             throw new IOException("cannot read " + e.getFile() + "; run this as the user of the member, or as root", e);
         }

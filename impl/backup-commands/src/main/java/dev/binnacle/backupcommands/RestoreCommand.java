@@ -9,21 +9,25 @@ import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.log.LogSetup;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.disk.DataDirOwner;
+import dev.binnacle.datadir.disk.StoppedFiles;
+import dev.binnacle.datadir.disk.UnusableLogException;
 import dev.binnacle.datadir.restore.SnapshotFile;
 import dev.binnacle.datadir.restore.SnapshotRestore;
 import dev.binnacle.datadir.restore.SnapshotRestore.Copied;
 import dev.binnacle.datadir.restore.SnapshotRestore.Output;
 import dev.binnacle.datadir.restore.SnapshotRestore.RevisionBump;
+import dev.binnacle.datadir.restore.StoppedContents;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.InitialState;
-import dev.binnacle.statemachine.file.DirectoryTree;
+import dev.binnacle.statemachine.file.Mounts;
 import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.statemachine.storage.CopyStream;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -35,6 +39,7 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -43,9 +48,9 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description = {
             "Creates the data dir of a member of a new cluster from a backup or a snapshot, of Binnacle or of etcd.",
-            "It reads a continuous backup, a file of 'etcdctl snapshot save', or the database of a stopped member"
-                    + " (DATA_DIR/member/kv).",
+            "It reads a continuous backup, a file of 'etcdctl snapshot save', or the data dir of a stopped member.",
             "Restore the same file or --point for each member, then start the members with the same flags.",
+            "The cluster goes on with revisions that no client has seen, and all earlier ones count as compacted.",
             "With --config-file, the member's name, directories and URLs come from that file alone. The options that"
                     + " only a restore has still apply, and so does --backup-key-file, which is never read from the file.",
             ""
@@ -56,6 +61,7 @@ import picocli.CommandLine.Parameters;
             "  binnacle restore s3://bucket/cluster-a --time '15m ago' --data-dir restored",
             "  binnacle restore file:///mnt/backup --revision 4711 --snapshot-file for-etcd.db",
             "  binnacle restore backup.db --data-dir restored",
+            "  binnacle restore /var/lib/binnacle.old --data-dir restored",
             "  binnacle server --data-dir restored",
             "  binnacle restore backup.db --name n1 --data-dir n1 --initial-advertise-peer-urls http://10.0.0.1:2380 \\",
             "      --initial-cluster n1=http://10.0.0.1:2380,n2=http://10.0.0.2:2380,n3=http://10.0.0.3:2380"
@@ -72,11 +78,16 @@ public final class RestoreCommand extends DataDirCommand {
             "initial-cluster-token",
             "backup-key-file");
 
-    @Parameters(paramLabel = "SOURCE", description = "The URL of a backup, or the snapshot or database file.")
+    @Parameters(
+            paramLabel = "SOURCE",
+            description = "The URL of a backup, a snapshot, or the data dir or database of a stopped member.")
     private String source = "";
 
     @ArgGroup(exclusive = false, heading = "%nFrom a backup; by default its newest state:%n")
     private BackupRestore fromBackup = new BackupRestore();
+
+    @ArgGroup(heading = "%nFrom a stopped member; by default with the log in its data dir:%n")
+    private SourceLog sourceLog = new SourceLog();
 
     @Option(
             names = "--snapshot-file",
@@ -86,22 +97,22 @@ public final class RestoreCommand extends DataDirCommand {
 
     @Option(
             names = "--skip-hash-check",
-            description = "Accept a file without a hash at its end, such as the database of a member of etcd.")
+            description = "Accept a file without a hash at its end, such as a copy of the database of etcd.")
     private boolean skipsHashCheck;
 
-    @Option(
-            names = "--bump-revision",
-            paramLabel = "<n>",
-            description = "Raise the revision by this number, above all revisions that clients have seen.")
-    private String revisionBump = "0";
+    @Mixin
+    private RevisionOptions revisions = new RevisionOptions();
 
-    @Option(
-            names = "--mark-compacted",
-            description =
-                    "Mark all revisions of the snapshot as compacted, so that watches that start there are cancelled."
-                            + " Alone, or with a bump of a billion or more, it lets the cluster take"
-                            + " a revision from the clock that no client has seen.")
-    private boolean marksCompacted;
+    /** Where the log of the stopped member is. */
+    static final class SourceLog {
+        @Option(names = "--source-wal-dir", paramLabel = "<dir>", description = "The --wal-dir of that member.")
+        private @Nullable Path walDir;
+
+        @Option(
+                names = "--without-wal",
+                description = "Read the database alone, because the log is lost. The last writes may be missing.")
+        private boolean isLost;
+    }
 
     public RestoreCommand() {
         super(LISTED_FLAGS);
@@ -111,7 +122,7 @@ public final class RestoreCommand extends DataDirCommand {
     public Integer call() {
         LogSetup.applyForTool();
         try {
-            RevisionBump bump = new RevisionBump(revisionCount(), marksCompacted);
+            RevisionBump bump = revisions.bump(snapshotFile != null);
             Map<String, String> flags = FlagOptions.values(commandLine().getParseResult());
             MemberConfig config = ConfigLoader.load(flags, System.getenv()).config();
             Path file = snapshotFile;
@@ -120,11 +131,11 @@ public final class RestoreCommand extends DataDirCommand {
             }
             Output output =
                     contents -> file == null ? toDataDir(contents, config, bump) : toSnapshot(contents, file, bump);
-            Copied restored = restore(output, flags);
-            if (bump.revisionCount() > 0 && (file != null || !bump.followsClock())) {
-                err().println("note: a second restore with this --bump-revision would use the same revisions again;"
-                        + " --mark-compacted alone never does");
-            }
+            Path scratch = file == null
+                    ? DataDir.of(config).whileRestoring().root()
+                    : file.toAbsolutePath().resolveSibling("");
+            Copied restored = restore(output, flags, scratch);
+            RevisionOptions.noteOn(bump, file != null).ifPresent(note -> err().println("note: " + note));
             out().printf(
                             Locale.ROOT,
                             "restored %,d records up to revision %d into %s%n",
@@ -140,32 +151,49 @@ public final class RestoreCommand extends DataDirCommand {
         }
     }
 
-    private Copied restore(Output output, Map<String, String> flags) throws StartException {
+    private Copied restore(Output output, Map<String, String> flags, Path scratch) throws StartException {
         if (OpenBackup.isBackup(source) || source.contains("://")) {
+            requireNoSourceLog();
             return fromBackup.restore(source, output, flags.getOrDefault("backup-key-file", ""), out(), err());
         }
         if (fromBackup.selectsPoint()) {
             throw usageError(
                     "--time, --revision, --point and --timeline need the URL of a backup; a snapshot has only one state");
         }
-        return restoreFile(Path.of(source), skipsHashCheck, output);
+        Path path = Path.of(source);
+        return restoreFile(path, output, () -> {
+            StoppedFiles files = StoppedFiles.at(path, sourceLog.walDir).orElse(null);
+            if (files != null) {
+                return new StoppedContents(files, scratch, !sourceLog.isLost);
+            }
+            if (Files.exists(path)) {
+                requireNoSourceLog();
+            }
+            return new SnapshotFile(path, skipsHashCheck);
+        });
     }
 
-    private long revisionCount() throws StartException {
-        if (!revisionBump.matches("[0-9]{1,18}")) {
-            throw new StartException("--bump-revision takes a number of revisions, not '" + revisionBump + "'");
+    private void requireNoSourceLog() {
+        if (sourceLog.walDir != null) {
+            throw usageError("--source-wal-dir needs the data dir or the database of a stopped member as SOURCE");
         }
-        return Long.parseLong(revisionBump);
     }
 
-    /** Restores as the command does without options, but leaves the log and the output of this process alone. */
+    /** Restores a snapshot as {@code etcdutl} does without options, and leaves the log of this process alone. */
     public static void restoreFile(Path file, MemberConfig config) throws StartException {
-        restoreFile(file, false, contents -> toDataDir(contents, config, RevisionBump.NONE));
+        restoreFile(
+                file, contents -> toDataDir(contents, config, RevisionBump.NONE), () -> new SnapshotFile(file, false));
     }
 
-    private static Copied restoreFile(Path file, boolean skipsHashCheck, Output output) throws StartException {
+    private interface Input {
+        SnapshotRestore.Contents find() throws IOException;
+    }
+
+    private static Copied restoreFile(Path file, Output output, Input input) throws StartException {
         try {
-            return output.write(new SnapshotFile(file, skipsHashCheck));
+            return output.write(input.find());
+        } catch (UnusableLogException e) {
+            throw StartException.of("cannot restore " + file + ": ", e.withRemedy("--source-wal-dir"));
         } catch (NoSuchFileException e) {
             throw new StartException("there is no file " + e.getFile());
         } catch (IOException | IllegalArgumentException e) {
@@ -215,10 +243,9 @@ public final class RestoreCommand extends DataDirCommand {
         }
     }
 
-    /** The top of an empty volume has {@code lost+found}. */
+    /** Empty volumes may be mounted in it. */
     private static void requireEmpty(Path directory, Path unfinished) throws IOException, StartException {
-        if (!DirectoryTree.list(directory, entry -> !entry.equals(unfinished) && !entry.endsWith("lost+found"))
-                .isEmpty()) {
+        if (!Mounts.filesIn(directory).stream().allMatch(file -> file.startsWith(unfinished))) {
             throw new StartException(
                     "data dir " + directory + " is not empty: choose another with --data-dir, or move its files away");
         }

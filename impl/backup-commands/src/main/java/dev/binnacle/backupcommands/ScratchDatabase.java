@@ -3,6 +3,7 @@ package dev.binnacle.backupcommands;
 import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.backup.read.Verifier;
+import dev.binnacle.datadir.disk.ScratchFolder;
 import dev.binnacle.statemachine.storage.BackendException;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,5 @@
 package dev.binnacle.backupcommands;
 
-import dev.binnacle.backup.read.Liveness;
-import java.util.Optional;
 import dev.binnacle.backup.console.OpenBackup;
 import dev.binnacle.backup.format.BackupFile;
 import dev.binnacle.backup.format.BackupKey;
@@ -9,6 +7,7 @@ import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.TimelineFolder;
 import dev.binnacle.backup.location.BackupUrl;
 import dev.binnacle.backup.read.Catalog;
+import dev.binnacle.backup.read.Liveness;
 import dev.binnacle.backup.read.Run;
 import dev.binnacle.backup.read.StateFinder;
 import dev.binnacle.backup.read.Verifier;
@@ -18,6 +17,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -106,7 +106,8 @@ final class VerifyCommand extends BackupTask {
         return printVerdict(isDamaged, silence, remedies, out);
     }
 
-    private static int printVerdict(boolean isDamaged, Optional<String> silence, List<String> remedies, PrintStream out) {
+    private static int printVerdict(
+            boolean isDamaged, Optional<String> silence, List<String> remedies, PrintStream out) {
         silence.ifPresent(text -> out.println("ENDED: " + text + ". Check the clocks, and that the members run with"
                 + " this --backup-url. For a backup that has ended on purpose, add --archived"));
         if (isDamaged) {

@@ -8,11 +8,13 @@ import dev.binnacle.backup.format.BackupFile;
 import dev.binnacle.backup.format.BackupKey;
 import dev.binnacle.backup.format.EffectCodec;
 import dev.binnacle.backup.format.EffectWriter;
+import dev.binnacle.backup.format.Heartbeat;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.Timeline;
 import dev.binnacle.backup.format.TimelineFolder;
 import dev.binnacle.backup.location.BackupTarget;
 import dev.binnacle.backup.location.BackupUrl;
+import dev.binnacle.backup.read.Catalog;
 import dev.binnacle.cli.Main;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
@@ -26,6 +28,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -95,7 +98,7 @@ class BackupCommandTest {
     }
 
     private int verify() {
-        return run("backup", "verify", "--scratch-dir=" + directory);
+        return run("backup", "verify", "--archived", "--scratch-dir=" + directory);
     }
 
     @Test
@@ -143,6 +146,33 @@ class BackupCommandTest {
         assertThat(files("/verified/")).isEqualTo(before);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "-PT50M, PT10S, 0, VERIFIED",
+        "-PT70M, PT10S, 1, ENDED: no cluster has written",
+        "-P30D, PT3M, 1, ENDED: no cluster has written",
+        "-PT5H, PT6H, 0, VERIFIED",
+        "P30D, PT10S, 1, ENDED"
+    })
+    void an_idle_backup_is_verified_only_while_its_heartbeat_goes_on(
+            Duration heartbeatFromNow, Duration interval, int exitCode, String verdict) throws IOException {
+        try (BackupTarget target = BackupUrl.parse(backup().toString()).open()) {
+            Catalog catalog =
+                    Catalog.read(target, BackupKey.read(directory.resolve("key").toString()));
+            TimelineFolder folder = catalog.timelines().get(0);
+            Point last = catalog.runsOf(folder).get(0).last();
+            long timeMs = System.currentTimeMillis() + heartbeatFromNow.toMillis();
+            folder.writeHeartbeat(new Heartbeat(new Point(last.index(), last.revision(), timeMs), interval.toMillis()));
+        }
+
+        assertThat(run("backup", "verify", "--scratch-dir=" + directory))
+                .as(output)
+                .isEqualTo(exitCode);
+
+        assertThat(output.lines().reduce("", (before, line) -> line)).startsWith(verdict);
+        assertThat(verify()).as(output).isZero();
+    }
+
     @Test
     void verify_cannot_decide_without_a_hash() throws IOException {
         delete("/hashes/");
@@ -188,6 +218,7 @@ class BackupCommandTest {
                 .isZero();
 
         assertThat(second).hasSameBinaryContentAs(first);
+        assertThat(output).contains("up to revision 1000000033 ");
     }
 
     @ParameterizedTest
@@ -238,7 +269,7 @@ class BackupCommandTest {
         assertThat(output).contains("UNKNOWN: add the key of timeline 0").doesNotContain("VERIFIED");
 
         for (String option : List.of("--backup-key-file=" + former, "--timeline=1", "--since=2001-01-01T00:00:00Z")) {
-            assertThat(run("backup", "verify", "--scratch-dir=" + directory, option))
+            assertThat(run("backup", "verify", "--archived", "--scratch-dir=" + directory, option))
                     .as(output)
                     .isZero();
         }
@@ -257,7 +288,7 @@ class BackupCommandTest {
     void verify_writes_nothing_if_it_is_told_so() throws IOException {
         List<Path> before = files("");
 
-        assertThat(run("backup", "verify", "--read-only", "--scratch-dir=" + directory))
+        assertThat(run("backup", "verify", "--archived", "--read-only", "--scratch-dir=" + directory))
                 .as(output)
                 .isZero();
 

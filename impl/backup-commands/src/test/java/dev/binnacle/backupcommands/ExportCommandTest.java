@@ -56,11 +56,11 @@ class ExportCommandTest {
                 .as(output)
                 .isZero();
 
-        assertThat(output).isEqualTo("exported revision 39 into " + snapshot + System.lineSeparator());
+        assertThat(output).endsWith("exported revision 39 into " + snapshot + System.lineSeparator());
         assertThat(etcd.files()).isEqualTo(before);
         assertThat(directory.toFile().list()).containsExactlyInAnyOrder("m1", "back.db");
         Path restored = directory.resolve("restored");
-        assertThat(run("restore", snapshot.toString(), "--data-dir=" + restored))
+        assertThat(run("restore", snapshot.toString(), "--keep-history", "--data-dir=" + restored))
                 .as(output)
                 .isZero();
         try (RocksBackend backend = RocksBackend.open(restored.resolve("member/kv"), BackendConfig.DEFAULT)) {

@@ -88,8 +88,33 @@ class RestoreCommandTest {
     }
 
     @Test
-    void a_restore_keeps_keys_revision_and_applied_index_and_creates_new_members() {
-        assertThat(restore()).as(output).isZero();
+    void by_default_members_that_are_restored_one_by_one_agree_and_await_a_revision_from_the_clock() {
+        List<Long> restoreIds = new ArrayList<>();
+        for (String[] flags : new String[][] {{}, {}, {"--mark-compacted"}}) {
+            dataDir = directory.resolve("member-" + restoreIds.size());
+
+            assertThat(restore(flags)).as(output).isZero();
+
+            try (RocksBackend backend = RocksBackend.open(dataDir.resolve("member/kv"), CONFIG)) {
+                assertThat(RestoredRevision.isProvisional(backend)).isTrue();
+                assertThat(KeySpace.open(backend, StoreConfig.DEFAULT).view().compactRevision())
+                        .isEqualTo(12);
+                restoreIds.add(backend.contentHash());
+            }
+        }
+        assertThat(restoreIds).containsOnly(restoreIds.get(0));
+    }
+
+    @Test
+    void a_history_cannot_be_kept_and_compacted() {
+        assertThat(restore("--keep-history", "--mark-compacted")).isEqualTo(1);
+
+        assertThat(output).contains("either --keep-history or --mark-compacted");
+    }
+
+    @Test
+    void a_restore_with_the_history_keeps_keys_revision_and_applied_index_and_creates_new_members() {
+        assertThat(restore("--keep-history")).as(output).isZero();
 
         assertThat(output).isEqualTo("restored 10 records up to revision 11 into " + dataDir + System.lineSeparator());
         try (RocksBackend backend = RocksBackend.open(dataDir.resolve("member/kv"), CONFIG)) {
@@ -108,20 +133,17 @@ class RestoreCommandTest {
             backup = files.filter(file -> file.endsWith("data.mdb")).findAny().orElseThrow();
         }
 
-        assertThat(restore()).as(output).isZero();
-        assertThat(output).startsWith("restored 10 records up to revision 11");
-        dataDir = directory.resolve("again");
-        assertThat(restore("--skip-hash-check")).as(output).isZero();
+        assertThat(restore("--without-wal", "--keep-history")).as(output).isZero();
         assertThat(output).startsWith("restored 10 records up to revision 11");
     }
 
     @Test
-    void the_message_for_a_data_dir_names_the_file_within_it() {
+    void another_directory_is_refused() {
         backup = directory;
 
         assertThat(restore()).isEqualTo(1);
 
-        assertThat(output).contains("the database of a member, which is DATA_DIR/member/kv");
+        assertThat(output).contains("neither the data dir nor the database of a member");
     }
 
     @Test

@@ -1,10 +1,10 @@
 package dev.binnacle.datadir;
 
-import dev.binnacle.statemachine.file.DurableFiles;
-import dev.binnacle.statemachine.file.DirectoryTree;
-import dev.binnacle.statemachine.file.Mounts;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.replication.config.MemberPaths;
+import dev.binnacle.statemachine.file.DirectoryTree;
+import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.file.Mounts;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -59,7 +59,8 @@ public record DataDir(Path root, Path wal) {
      */
     public void takeDatabase(Path built) throws IOException {
         if (DurableFiles.exists(database())) {
-            for (Path data : DirectoryTree.list(built, entry -> String.valueOf(entry.getFileName()).startsWith("db-"))) {
+            for (Path data : DirectoryTree.list(
+                    built, entry -> String.valueOf(entry.getFileName()).startsWith("db-"))) {
                 Mounts.move(data, database().resolve(data.getFileName()));
             }
         }

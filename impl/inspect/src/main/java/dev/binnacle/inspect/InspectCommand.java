@@ -15,6 +15,7 @@ import dev.binnacle.inspect.source.SourceFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -65,11 +66,30 @@ public final class InspectCommand extends Subcommand {
     @ArgGroup(exclusive = false, heading = "%nOptions of the views:%n", order = 2)
     private Filters filters = new Filters();
 
-    @ArgGroup(exclusive = false, heading = "%nConnection, also from the variables ETCDCTL_...:%n", order = 3)
+    @ArgGroup(heading = "%nA stopped member; by default with the log in its data dir:%n", order = 3)
+    private LogOptions logOptions = new LogOptions();
+
+    @ArgGroup(exclusive = false, heading = "%nConnection, also from the variables ETCDCTL_...:%n", order = 4)
     private ConnectionOptions connection = new ConnectionOptions();
 
     /** The source of a backup ends at {@code --at}; other sources have later revisions, too. */
     private long atRevision = Long.MAX_VALUE;
+
+    private SourceFiles.Logs logs = new SourceFiles.Logs(List.of(), false);
+
+    /** Where the log of a stopped member is. */
+    static final class LogOptions {
+        @Option(
+                names = "--wal-dir",
+                paramLabel = "<dir>",
+                description = "The --wal-dir of the member. To compare two members, give it once for each.")
+        private List<Path> walDirs = new ArrayList<>();
+
+        @Option(
+                names = "--without-wal",
+                description = "Read the database alone, because the log is lost. The last writes may be missing.")
+        private boolean areLost;
+    }
 
     /** What is printed. */
     static final class View {
@@ -179,6 +199,7 @@ public final class InspectCommand extends Subcommand {
         if (conflict.isPresent()) {
             throw usageError(conflict.get());
         }
+        logs = new SourceFiles.Logs(logOptions.walDirs, logOptions.areLost);
         EncryptionKeys keys =
                 filters.encryptionConfig == null ? EncryptionKeys.NONE : EncryptionKeys.read(filters.encryptionConfig);
         ValueFormat format = new ValueFormat(
@@ -260,7 +281,7 @@ public final class InspectCommand extends Subcommand {
 
     private Source open(@Nullable String name) throws IOException {
         if (name != null && isFile(name)) {
-            return SourceFiles.open(Path.of(name));
+            return SourceFiles.open(Path.of(name), logs);
         }
         return connection.client(System.getenv(), name).open();
     }

@@ -35,7 +35,8 @@ public final class Liveness {
                 .max(Comparator.comparingLong(sign -> sign.timeMs + sign.pauseMs));
         String now = "it is " + Instant.ofEpochMilli(nowMs) + " on this machine";
         if (last.isEmpty()) {
-            return Optional.of("the backup was written at " + Instant.ofEpochMilli(signs.get(0).timeMs) + ", but " + now);
+            return Optional.of(
+                    "the backup was written at " + Instant.ofEpochMilli(signs.get(0).timeMs) + ", but " + now);
         }
         return last.filter(sign -> nowMs > sign.timeMs + sign.pauseMs + SILENCE_MS_MAX)
                 .map(sign -> "no cluster has written to the backup since " + Instant.ofEpochMilli(sign.timeMs)

@@ -8,7 +8,6 @@ import dev.binnacle.datadir.migration.EtcdMigration;
 import dev.binnacle.datadir.migration.EtcdReturn;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.replication.config.StartException;
-import dev.binnacle.replication.disk.WholeState;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.Label;
 import dev.binnacle.replication.storage.MemberStorage;
@@ -24,12 +23,10 @@ import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.StorageBackend;
-import dev.binnacle.wal.chronicle.ChronicleLog;
 import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.FoundLog;
 import dev.binnacle.wal.log.RecoveredLog;
-import dev.binnacle.wal.log.WalConfig;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -42,8 +39,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The data of a member that does not run, with all entries that are known to be committed. Opening it applies those
- * entries that the database does not have yet, as a start of the member does.
+ * The data of a member that does not run.
+ *
+ * <p>A working copy gets every entry of the log, because a member cannot know which of its last entries a majority has
+ * acknowledged. The member's own files get only those that are known to be committed, as at a start.
  */
 public final class StoppedMember implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(StoppedMember.class);
@@ -73,86 +72,68 @@ public final class StoppedMember implements AutoCloseable {
      * @param scratch an empty directory, which gets the changes
      */
     public static <T> T read(MemberConfig config, Path scratch, Reading<T> reading) throws IOException, StartException {
-        DataDir dataDir = DataDir.of(config);
         try {
-            if (!EtcdMigration.hasStarted(dataDir)) {
+            if (!EtcdMigration.hasStarted(DataDir.of(config))) {
                 throw noData(config);
-            } else if (EtcdMigration.isOfEtcd(dataDir)) {
-                DataDir converted = DataDir.at(scratch.resolve("etcd"));
-                EtcdMigration.copy(config, StoreFiles.backendConfig(config), converted);
-                return read(config, converted, scratch, reading);
             }
-            openerOf(config).readUsable();
-            return read(config, dataDir, scratch, reading);
+            StoppedFiles files = StoppedFiles.of(config);
+            if (!files.isOfEtcd()) {
+                openerOf(config).readUsable();
+            }
+            Closeable lock = DirectoryLock.tryShared(files.log()).orElse(null);
+            if (lock == null) {
+                return readRunning(files, scratch, reading);
+            }
+            try (lock;
+                    StoppedMember member = copyOf(files, scratch)) {
+                if (member.backend.appliedIndex() == 0) {
+                    throw noData(config);
+                }
+                return reading.apply(member);
+            }
         } catch (WalException | BackendException | DataLostException e) {
             throw StartException.of("", e);
         }
     }
 
-    private static <T> T read(MemberConfig config, DataDir dataDir, Path scratch, Reading<T> reading)
-            throws IOException, StartException {
-        Closeable lock = DirectoryLock.tryShared(dataDir.log()).orElse(null);
-        if (lock == null) {
-            return readRunning(config, dataDir, scratch, reading);
-        }
-        try (lock) {
-            FoundLog found = readLog(config, dataDir);
-            ClosedDatabase database = new ClosedDatabase(dataDir.database());
-            WholeState.require(found, database.check().inLog(), dataDir.paths());
-            try (DurableBackend copy = database.openCopyIn(scratch.resolve("kv"), StoreFiles.backendConfig(config))) {
-                StoppedMember member = new StoppedMember(found.content(), copy, Label.NONE, () -> {});
-                member.applyCommitted();
-                return reading.apply(member);
-            }
-        }
-    }
-
-    private static FoundLog readLog(MemberConfig config, DataDir dataDir) throws IOException, StartException {
-        WalIdentity identity = ChronicleLog.identityOf(dataDir.log()).orElseThrow(() -> noData(config));
-        FoundLog found = ChronicleLog.read(WalConfig.of(dataDir.log(), identity));
-        if (found.content().lastIndex() == 0) {
-            throw noData(config);
-        }
-        return found;
-    }
-
     /** Nobody can log in to a member without a majority. But its log stands still, so its files can be read. */
-    private static <T> T readRunning(MemberConfig config, DataDir dataDir, Path scratch, Reading<T> reading)
+    private static <T> T readRunning(StoppedFiles files, Path scratch, Reading<T> reading)
             throws IOException, StartException {
-        String refusal = "a member is already running on " + dataDir.root()
+        String refusal = "a member is already running on "
+                + files.config().directories().dataDir()
                 + ", and changes its files; use 'etcdctl snapshot save', or stop the member first";
-        try (StoppedMember member = copyWithWholeLog(config, dataDir, scratch.resolve("kv"))) {
-            RecoveredLog now = readLog(config, dataDir).content();
+        try (StoppedMember member = copyOf(files, scratch)) {
+            RecoveredLog now = files.readLog().content();
             if (now.lastIndex() != member.log.lastIndex()
                     || !now.hasEntry(member.backend.appliedIndex(), member.backend.appliedTerm())) {
                 throw new StartException(refusal);
             }
-            LOG.warn(
-                    "the member still runs; the snapshot has all writes in its log, also unconfirmed ones, and no later one");
+            LOG.warn("the member still runs; the snapshot has all writes in its log, and no later one");
             return reading.apply(member);
-        } catch (NoSuchFileException | WalException | BackendException | DataLostException e) {
+        } catch (NoSuchFileException | UnusableLogException | BackendException e) {
             throw new StartException(refusal, e);
         }
     }
 
-    /**
-     * Opens a working copy of the database in {@code target}, with every entry of the log. A survivor cannot know which
-     * of its last entries a majority has acknowledged. The copy needs the data dir, which stays as it is.
-     */
-    public static StoppedMember copyWithWholeLog(MemberConfig config, DataDir dataDir, Path target)
-            throws IOException, StartException {
-        FoundLog found = readLog(config, dataDir);
-        DurableBackend copy =
-                new ClosedDatabase(dataDir.database()).openCopyIn(target, StoreFiles.backendConfig(config));
+    /** Opens a working copy in {@code scratch}. It needs the member's files, which stay as they are. */
+    static StoppedMember copyOf(StoppedFiles given, Path scratch) throws IOException {
+        StoppedFiles files = given.isOfEtcd() ? given.convertIn(scratch) : given;
+        FoundLog found = files.readLog();
+        DurableBackend copy = new ClosedDatabase(files.database())
+                .openCopyIn(databaseIn(scratch), StoreFiles.backendConfig(files.config()));
         try {
-            WholeState.require(found, new LogPosition(copy.appliedIndex(), copy.appliedTerm()), dataDir.paths());
+            files.requireFit(found, new LogPosition(copy.appliedIndex(), copy.appliedTerm()));
             StoppedMember member = new StoppedMember(found.content(), copy, Label.NONE, () -> {});
             member.applyThrough(found.content().lastIndex());
             return member;
-        } catch (RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             copy.close();
             throw e;
         }
+    }
+
+    static Path databaseIn(Path scratch) {
+        return scratch.resolve("kv");
     }
 
     /** Opens the files as a start does, and so changes them. */
@@ -239,6 +220,11 @@ public final class StoppedMember implements AutoCloseable {
 
     public View view() {
         return keySpace.view();
+    }
+
+    /** The last entry that was applied. Of two members, the one with the higher term, and then index, is newer. */
+    public LogPosition end() {
+        return new LogPosition(backend.appliedIndex(), backend.appliedTerm());
     }
 
     /** @throws StartException if the member must first run again */

@@ -226,5 +226,4 @@ public final class EtcdMigration {
     private static Path unfinished(Path path) {
         return path.resolveSibling(path.getFileName() + UNFINISHED_SUFFIX);
     }
-
 }

@@ -1,6 +1,5 @@
 package dev.binnacle.datadir.migration;
 
-import dev.binnacle.statemachine.file.Mounts;
 import dev.binnacle.backend.DataFileReader;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.ReturnNote;
@@ -14,6 +13,7 @@ import dev.binnacle.replication.storage.Label;
 import dev.binnacle.replication.storage.ProposalHeader;
 import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.file.Mounts;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;

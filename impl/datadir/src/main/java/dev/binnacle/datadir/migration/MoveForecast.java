@@ -1,12 +1,12 @@
 package dev.binnacle.datadir.migration;
 
-import dev.binnacle.statemachine.file.FreeSpace;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DiskSpace;
 import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.file.FreeSpace;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.Alarm;
 import java.io.IOException;

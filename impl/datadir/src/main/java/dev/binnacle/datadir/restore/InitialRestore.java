@@ -11,7 +11,10 @@ import dev.binnacle.backup.read.ReadOptions;
 import dev.binnacle.backup.read.StateFinder;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.RestoreSource;
+import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.disk.OtherData;
+import dev.binnacle.datadir.disk.StoppedFiles;
+import dev.binnacle.datadir.disk.UnusableLogException;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.membership.InitialData;
 import dev.binnacle.replication.membership.SurvivorRestore;
@@ -179,19 +182,31 @@ public final class InitialRestore implements InitialData {
                     copied.revision());
         } catch (NoSuchFileException e) {
             throw new IOException("there is no file " + e.getFile(), e);
+        } catch (UnusableLogException e) {
+            throw new IOException(
+                    e.getMessage() + "; write a snapshot with 'binnacle export' or 'binnacle restore --snapshot-file',"
+                            + " and name that",
+                    e);
         } catch (StartException | IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }
     }
 
-    private SnapshotRestore.Contents contentsOfFiles(RestoreSource source) {
+    private SnapshotRestore.Contents contentsOfFiles(RestoreSource source) throws IOException {
         OutdatedFiles outdated = outdatedFiles().orElse(null);
         if (outdated == null) {
-            return SnapshotRestore.atTime(new SnapshotFile(Path.of(source.location()), false), clock.wallTimeMs(), 0);
+            return SnapshotRestore.atTime(contentsAt(Path.of(source.location())), clock.wallTimeMs(), 0);
         }
         // If the clock has stepped back, the restored data must still not count as outdated.
         return SnapshotRestore.atTime(
                 outdated, Math.max(clock.wallTimeMs(), outdated.decidedAt().toEpochMilli()), 0);
+    }
+
+    private SnapshotRestore.Contents contentsAt(Path path) throws IOException {
+        Path scratch = DataDir.of(config).whileRestoring().root();
+        return StoppedFiles.at(path, null)
+                .<SnapshotRestore.Contents>map(files -> new StoppedContents(files, scratch, true))
+                .orElseGet(() -> new SnapshotFile(path, false));
     }
 
     private SnapshotRestore.Copied replay(RestoreSource source, SnapshotRestore.Output output)

@@ -2,13 +2,14 @@ package dev.binnacle.datadir.restore;
 
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.datadir.DataDir;
-import dev.binnacle.datadir.disk.StoppedMember;
+import dev.binnacle.datadir.disk.StoppedFiles;
+import dev.binnacle.datadir.disk.StoreFiles;
 import dev.binnacle.replication.config.MemberPaths;
-import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.disk.DiskFiles;
 import dev.binnacle.replication.membership.SurvivorRestore;
 import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.file.Mounts;
 import dev.binnacle.store.storage.StorageBackend;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +57,7 @@ record OutdatedFiles(MemberConfig config, String survivorName, Instant decidedAt
             if (!aside.wal().startsWith(aside.member())) {
                 moveLog(aside.wal());
             }
-            DurableFiles.DISK.rename(inUse().member(), aside.member());
+            moveMember(aside);
             LOG.warn(
                     "the former files of this member are kept in {} and {}; delete them when the restored cluster serves",
                     aside.root(),
@@ -64,10 +65,19 @@ record OutdatedFiles(MemberConfig config, String survivorName, Instant decidedAt
         }
         DurableFiles.DISK.forceDirectory(aside.root());
         DurableFiles.DISK.forceDirectory(inUse().root());
-        if (!survivorName.equals(config.replica().cluster().memberName()) || DurableFiles.exists(inUse().database())) {
+        if (!survivorName.equals(config.replica().cluster().memberName()) || new StoreFiles(config).hasDatabase()) {
             Files.delete(aside.root().resolve(MARK));
             DurableFiles.DISK.forceDirectory(aside.root());
         }
+    }
+
+    /** With mount points in it, the directory moves file by file, so it gets its name only when it is complete. */
+    private void moveMember(DataDir aside) throws IOException {
+        Path moving = aside.root().resolve("member.moving");
+        if (DurableFiles.exists(inUse().member())) {
+            Mounts.move(inUse().member(), moving);
+        }
+        DurableFiles.DISK.rename(moving, aside.member());
     }
 
     /** The directory may be a mount point with other files. A log that etcd has left would be taken over again. */
@@ -93,13 +103,9 @@ record OutdatedFiles(MemberConfig config, String survivorName, Instant decidedAt
     @Override
     public SnapshotRestore.Copied copyTo(StorageBackend database) throws IOException {
         DataDir aside = unfinished().orElseThrow(() -> new IOException("the former files of this member are gone"));
-        Path copy = inUse().whileRestoring().root().resolve("former-kv");
-        try {
-            StoppedMember.copyWithWholeLog(config, aside, copy).close();
-        } catch (StartException e) {
-            throw new IOException(e.getMessage(), e);
-        }
-        return new SnapshotFile(copy, false).copyTo(database);
+        return new StoppedContents(
+                        StoppedFiles.in(aside), inUse().whileRestoring().root(), true)
+                .copyTo(database);
     }
 
     private Optional<DataDir> unfinished() throws IOException {

@@ -17,7 +17,7 @@ import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.Arrays;
 
-/** A file of {@code etcdctl snapshot save}: a database of etcd and its SHA-256 hash. Or the database of a member. */
+/** A file of {@code etcdctl snapshot save}: a database of etcd and its SHA-256 hash. Or a copy of a database file. */
 public record SnapshotFile(Path file, boolean skipsHashCheck) implements SnapshotRestore.Contents {
     private static final int HASH_BYTES = 32;
 
@@ -41,7 +41,12 @@ public record SnapshotFile(Path file, boolean skipsHashCheck) implements Snapsho
 
     @Override
     public SnapshotRestore.Copied copyTo(StorageBackend database) throws IOException {
-        try (EtcdDatabase snapshot = new EtcdDatabase(open())) {
+        return copy(open(), database);
+    }
+
+    /** Closes {@code source}. */
+    static SnapshotRestore.Copied copy(BucketSource source, StorageBackend database) throws IOException {
+        try (EtcdDatabase snapshot = new EtcdDatabase(source)) {
             snapshot.requireKnownFormat();
             EtcdDatabase.CopiedRecords copied = snapshot.copyTo(database);
             // After an earlier restore, no record need have the current revision.
@@ -52,8 +57,8 @@ public record SnapshotFile(Path file, boolean skipsHashCheck) implements Snapsho
     }
 
     private BucketSource open() throws IOException {
-        if (Files.isDirectory(file) && !DataFileReader.accepts(file)) {
-            throw new IOException("it is a directory, but not the database of a member, which is DATA_DIR/member/kv");
+        if (Files.isDirectory(file)) {
+            throw new IOException("it is a directory, but neither the data dir nor the database of a member");
         }
         return DataFileReader.accepts(file) ? DataFileReader.open(file) : new BoltReader(file, databaseSizeBytes());
     }

@@ -1,6 +1,5 @@
 package dev.binnacle.datadir.restore;
 
-import dev.binnacle.statemachine.file.Mounts;
 import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.backup.format.TableChange;
@@ -14,6 +13,7 @@ import dev.binnacle.replication.disk.DiskFiles;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.file.Mounts;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.members.RestoreClock;
 import dev.binnacle.store.MvccKeyValue;

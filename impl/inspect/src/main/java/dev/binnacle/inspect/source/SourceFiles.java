@@ -5,19 +5,22 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.binnacle.backend.DataFileReader;
 import dev.binnacle.backend.bolt.BoltReader;
 import dev.binnacle.backend.bolt.EtcdFormat;
+import dev.binnacle.datadir.disk.StoppedData;
+import dev.binnacle.datadir.disk.StoppedFiles;
+import dev.binnacle.datadir.disk.UnusableLogException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Opens snapshots and data dirs, of Binnacle and of etcd. Nothing is written. */
+/** Opens snapshots and data dirs, of Binnacle and of etcd. They stay as they are. */
 public final class SourceFiles {
-    private static final Path ETCD_DATABASE = Path.of("snap", "db");
-    private static final Path BINNACLE_DATABASE = Path.of("kv", "data.mdb");
     private static final int SIGNATURE_BYTES = 16;
     private static final Path LOCKS = Path.of("/proc/locks");
 
@@ -33,8 +36,24 @@ public final class SourceFiles {
 
     private SourceFiles() {}
 
-    /** @throws UnreadableSourceException if it is neither a snapshot nor a data dir, or is damaged */
+    /** As {@link #open(Path, Logs)}, for a member with its log at the default place. */
     public static Source open(Path path) throws IOException {
+        return open(path, new Logs(List.of(), false));
+    }
+
+    /** Where the logs of the stopped members are, in the order in which these are opened. */
+    public static final class Logs {
+        private final Deque<Path> walDirs;
+        private final boolean areLost;
+
+        public Logs(List<Path> walDirs, boolean areLost) {
+            this.walDirs = new ArrayDeque<>(walDirs);
+            this.areLost = areLost;
+        }
+    }
+
+    /** @throws UnreadableSourceException if it is neither a snapshot nor a data dir, or is damaged */
+    public static Source open(Path path, Logs logs) throws IOException {
         String name = path.toString();
         try {
             if (!Files.exists(path)) {
@@ -43,8 +62,18 @@ public final class SourceFiles {
             if (!Files.isReadable(path)) {
                 throw new IOException("you may not read it");
             }
-            boolean isDataDir = Files.isDirectory(path) && !DataFileReader.accepts(path);
-            return isDataDir ? openDirectory(path) : openFile(name, path, null);
+            Optional<StoppedFiles> member = StoppedFiles.at(path, logs.walDirs.peek());
+            if (member.isPresent()) {
+                logs.walDirs.poll();
+                return openMember(name, member.get(), logs.areLost);
+            }
+            if (Files.isDirectory(path)) {
+                throw new IOException(
+                        "it is not a data dir: it has neither member/snap/db (etcd) nor member/kv (Binnacle)");
+            }
+            return openFile(name, path, null);
+        } catch (UnusableLogException e) {
+            throw new UnreadableSourceException(name, e.withRemedy("--wal-dir"));
         } catch (UnreadableSourceException e) {
             throw e;
         } catch (IOException e) {
@@ -52,20 +81,19 @@ public final class SourceFiles {
         }
     }
 
-    private static Source openDirectory(Path directory) throws IOException {
-        for (Path member : List.of(directory.resolve("member"), directory)) {
-            Path etcd = member.resolve(ETCD_DATABASE);
-            Path binnacle = member.resolve(BINNACLE_DATABASE);
-            if (Files.exists(binnacle)) {
-                return openDataFile(directory.toString(), binnacle);
-            }
-            if (Files.exists(etcd)) {
-                requireStopped(etcd);
-                return openDatabase(directory.toString(), "data dir of etcd", etcd, null);
-            }
+    private static Source openMember(String name, StoppedFiles files, boolean isLogLost) throws IOException {
+        if (files.isOfEtcd()) {
+            requireStopped(files.database());
         }
-        throw new IOException("it is not a data dir: it has neither member/" + ETCD_DATABASE + " (etcd) nor member/"
-                + BINNACLE_DATABASE + " (Binnacle)");
+        Path scratch = Path.of(System.getenv().getOrDefault("TMPDIR", System.getProperty("java.io.tmpdir")));
+        StoppedData data = isLogLost ? StoppedData.withoutLog(files) : StoppedData.open(files, scratch);
+        try {
+            String format = files.isOfEtcd() ? "data dir of etcd" : "data dir of Binnacle";
+            return new Source(name, format, data.sizeBytes(), data, null, null);
+        } catch (IOException | RuntimeException e) {
+            data.close();
+            throw e;
+        }
     }
 
     private static Source openDataFile(String name, Path file) throws IOException {

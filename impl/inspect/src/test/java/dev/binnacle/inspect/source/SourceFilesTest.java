@@ -101,8 +101,7 @@ class SourceFilesTest {
         assertThat(failure(foreign))
                 .isEqualTo("cannot read foreign.db: it is a database of another program, not of etcd or Binnacle");
         assertThat(failure(directory))
-                .endsWith(
-                        "it is not a data dir: it has neither member/snap/db (etcd) nor member/kv/data.mdb (Binnacle)");
+                .endsWith("it is not a data dir: it has neither member/snap/db (etcd) nor member/kv (Binnacle)");
     }
 
     @Test

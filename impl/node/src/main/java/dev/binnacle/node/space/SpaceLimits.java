@@ -1,12 +1,12 @@
 package dev.binnacle.node.space;
 
-import dev.binnacle.statemachine.file.FreeSpace;
 import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.etcd.rpc.SpaceApi;
 import dev.binnacle.node.apply.StoreObserver;
 import dev.binnacle.node.feature.NodeContext;
 import dev.binnacle.replication.storage.DiskSpace;
 import dev.binnacle.replication.storage.MemberFiles;
+import dev.binnacle.statemachine.file.FreeSpace;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.store.Alarm;

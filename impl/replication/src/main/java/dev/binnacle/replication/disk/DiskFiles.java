@@ -79,7 +79,9 @@ public abstract class DiskFiles<D extends DurableState> implements MemberFiles<D
 
     @Override
     public DiskSpace diskSpace() {
-        return DiskSpace.of(dataDir.root()).tighter(DiskSpace.of(dataDir.database())).tighter(DiskSpace.of(dataDir.wal()));
+        return DiskSpace.of(dataDir.root())
+                .tighter(DiskSpace.of(dataDir.database()))
+                .tighter(DiskSpace.of(dataDir.wal()));
     }
 
     @Override

@@ -1,20 +1,20 @@
 package dev.binnacle.replication.disk;
 
-import java.util.function.Function;
-import java.nio.file.StandardOpenOption;
-import java.nio.channels.FileChannel;
-import java.nio.ByteBuffer;
-import dev.binnacle.statemachine.file.Mounts;
-import dev.binnacle.statemachine.file.FreeSpace;
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.replication.config.MemberPaths;
 import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.file.FreeSpace;
+import dev.binnacle.statemachine.file.Mounts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -55,8 +55,8 @@ final class SetAsideFiles {
         this.log = new Part(dataDir.log(), MemberPaths.setAsideByHealing(dataDir.wal()), MemberPaths::isOfLog);
         Path kv = dataDir.database();
         Path folder = MemberPaths.setAsideByHealing(dataDir.member());
-        boolean isOwnVolume = DurableFiles.exists(kv)
-                && !Mounts.areSame(kv, DurableFiles.exists(folder) ? folder : dataDir.member());
+        boolean isOwnVolume =
+                DurableFiles.exists(kv) && !Mounts.areSame(kv, DurableFiles.exists(folder) ? folder : dataDir.member());
         Path aside = isOwnVolume ? MemberPaths.setAsideByHealing(kv) : folder.resolve(kv.getFileName());
         this.database = new Part(kv, aside, names::isOwn);
     }

@@ -6,6 +6,8 @@ import dev.binnacle.datadir.disk.StoppedMember;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.spec.invariant.InvariantViolation;
 import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -38,15 +40,22 @@ public final class LostCluster {
         survivor.forceNewCluster();
     }
 
-    /** An export may lack the last entries, because a commit index reaches the disk only with the next write. */
+    /**
+     * An export has the whole log. The way back to etcd applies only the entries that are known to be committed, and a
+     * commit index reaches the disk only with the next write.
+     */
     private void checkExport() {
         try (StoppedMember stopped = survivor.openStopped()) {
             View view = stopped.view();
             boolean isAlone = view.members().size() == 1;
-            requireHistory("the export", view, isAlone ? durableRevision : Math.min(durableRevision, view.revision()));
+            requireHistory(
+                    "the way back", view, isAlone ? durableRevision : Math.min(durableRevision, view.revision()));
         } catch (IOException | StartException e) {
             throw new InvariantViolation(PROPERTY, "the export fails: " + e.getMessage());
         }
+        View whole = KeySpace.open(survivor.dataDir().withWholeLog(), StoreConfig.DEFAULT)
+                .view();
+        requireHistory("the export", whole, durableRevision);
     }
 
     public boolean isRecovered() {

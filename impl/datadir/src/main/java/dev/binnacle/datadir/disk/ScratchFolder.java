@@ -1,4 +1,4 @@
-package dev.binnacle.backupcommands;
+package dev.binnacle.datadir.disk;
 
 import dev.binnacle.statemachine.file.DurableFiles;
 import java.io.Closeable;
@@ -8,11 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A private folder, which is deleted after its use, also if the command is interrupted. */
-final class ScratchFolder implements Closeable {
+public final class ScratchFolder implements Closeable {
     private final Path path;
     private final Thread cleanUp = new Thread(this::deleteQuietly);
 
-    ScratchFolder(Path parent) throws IOException {
+    public ScratchFolder(Path parent) throws IOException {
         if (!Files.isDirectory(parent) || !Files.isWritable(parent)) {
             throw new IOException(parent + " is no directory that you may write to");
         }
@@ -20,7 +20,7 @@ final class ScratchFolder implements Closeable {
         Runtime.getRuntime().addShutdownHook(cleanUp);
     }
 
-    Path path() {
+    public Path path() {
         return path;
     }
 
