@@ -34,10 +34,10 @@
     <module>impl/etcd</module>
     <module>impl/diagnosis</module>
     <module>impl/translation</module>
-    <module>impl/inspect</module>
     <module>spec</module>
     <module>impl/config</module>
     <module>impl/datadir</module>
+    <module>impl/inspect</module>
     <module>impl/node</module>
     <module>impl/server</module>
     <module>impl/backup-commands</module>

@@ -56,7 +56,8 @@ final class RestorePhase {
         this.clock = clock;
         this.random = random;
         this.snapshot = cluster.directory().resolve("snapshot.db");
-        this.restoreCommand = List.of(launcher.toString(), "restore", snapshot.toString());
+        // The hashes are compared at a revision of the snapshot.
+        this.restoreCommand = List.of(launcher.toString(), "restore", snapshot.toString(), "--keep-history");
     }
 
     ValidatorResult run(String target) {

@@ -1,6 +1,7 @@
 package dev.binnacle.backend;
 
 import dev.binnacle.backend.RocksFiles.Family;
+import dev.binnacle.statemachine.file.FreeSpace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -40,7 +41,7 @@ final class SpaceReclaimer implements AutoCloseable {
     private volatile boolean rewritesAllFiles;
 
     SpaceReclaimer(RocksFiles files, LongSupplier usedBytes) {
-        this(files, usedBytes, files.directory().toFile()::getUsableSpace);
+        this(files, usedBytes, () -> FreeSpace.of(files.directory()).bytes());
     }
 
     /** @param freeBytes of the disk */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.binnacle.backend.ForcedFiles;
 import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.file.FreeSpace;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -68,13 +69,11 @@ class FileOperationsTest {
 
     @Test
     void a_file_needs_more_room_for_the_log_beside_it_the_larger_it_is() {
-        Path full = directory.resolve("missing"); // has no free space
+        FreeSpace full = new FreeSpace(0);
 
-        assertThatThrownBy(() -> DurableFiles.requireSpace(full, 0, "it")).hasMessageStartingWith("it needs 1 MB");
-        assertThatThrownBy(() -> DurableFiles.requireSpace(full, 80_000_000, "it"))
-                .hasMessageStartingWith("it needs 91 MB");
-        assertThatThrownBy(() -> DurableFiles.requireSpace(full, 800_000_000, "it"))
-                .hasMessageStartingWith("it needs 816 MB");
+        assertThatThrownBy(() -> full.require(directory, 0, "it")).hasMessageStartingWith("it needs 1 MB");
+        assertThatThrownBy(() -> full.require(directory, 80_000_000, "it")).hasMessageStartingWith("it needs 91 MB");
+        assertThatThrownBy(() -> full.require(directory, 800_000_000, "it")).hasMessageStartingWith("it needs 816 MB");
     }
 
     @Test

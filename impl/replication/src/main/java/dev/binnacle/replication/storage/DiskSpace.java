@@ -1,7 +1,7 @@
 package dev.binnacle.replication.storage;
 
 import dev.binnacle.statemachine.file.DurableFiles;
-import java.io.File;
+import dev.binnacle.statemachine.file.FreeSpace;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,10 +11,10 @@ public record DiskSpace(long sizeBytes, long freeBytes) {
     private static final long RESERVE_BYTES_MAX = 320L << 20;
     private static final int RESERVE_FRACTION = 16;
 
-    /** Both figures are 0 if the file system does not tell them. */
+    /** A file system that tells neither has the size 0, and the bytes of {@link FreeSpace#UNKNOWN}. */
     public static DiskSpace of(Path directory) {
-        File file = directory.toFile();
-        return new DiskSpace(file.getTotalSpace(), file.getUsableSpace());
+        return new DiskSpace(
+                directory.toFile().getTotalSpace(), FreeSpace.of(directory).bytes());
     }
 
     /** Whether both directories are on one file system. Without POSIX, that is assumed. */

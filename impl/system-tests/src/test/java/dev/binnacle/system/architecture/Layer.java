@@ -32,9 +32,9 @@ enum Layer {
     ETCD,
     DIAGNOSIS,
     TRANSLATION,
-    INSPECT,
     CONFIG,
     DATADIR,
+    INSPECT,
     NODE,
     SERVER,
     BACKUPCOMMANDS,
@@ -60,7 +60,7 @@ enum Layer {
                 replicationAnd(CLI, STORE, WAL_FORMAT, BACKEND, BACKUP, ETCD, INSPECT, CONFIG, DATADIR);
             case ETCD -> List.of(STATEMACHINE, STORE, TLS);
             case TRANSLATION -> List.of(ETCD, CHECKER);
-            case INSPECT -> List.of(STATEMACHINE, CLI, STORE, BACKEND, BACKUP, TLS, ETCD, DIAGNOSIS);
+            case INSPECT -> List.of(STATEMACHINE, CLI, STORE, BACKEND, BACKUP, TLS, ETCD, DIAGNOSIS, DATADIR);
             case WAL_DISK -> List.of(WAL_FORMAT);
             case WAL_CHRONICLE -> List.of(RAFT, WAL_FORMAT, WAL_LOG, WAL_DISK);
             case TRANSPORT -> List.of(RAFT, TLS);
