@@ -71,6 +71,7 @@ public final class Volume {
             Shell.succeeds(
                     "fallocate", "-l", Long.toString(size), ballast(fileNumber).toString());
         }
+        syncBallast();
     }
 
     /** Leaves at most {@code freeBytes} of free space, until {@link #freeSpace}. */
@@ -78,6 +79,7 @@ public final class Volume {
         long surplusBytes = Files.getFileStore(directory).getUsableSpace() - freeBytes;
         if (surplusBytes > 0) {
             Shell.run("fallocate", "-l", Long.toString(surplusBytes), ballast(0).toString());
+            syncBallast();
         }
     }
 
@@ -93,6 +95,12 @@ public final class Volume {
         for (int fileNumber = 0; fileNumber < 20; fileNumber++) {
             Files.deleteIfExists(ballast(fileNumber));
         }
+        syncBallast();
+    }
+
+    /** Otherwise a power cut would undo the change, and a disk would be full although no fault says so. */
+    private void syncBallast() throws IOException {
+        Shell.run("sync", directory.toString());
     }
 
     /** Blocks all writes. */

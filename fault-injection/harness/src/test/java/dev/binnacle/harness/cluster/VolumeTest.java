@@ -10,11 +10,34 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("exhaustive")
 @Tag("root")
 @EnabledOnOs(LINUX)
 class VolumeTest {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void a_power_cut_neither_ends_a_full_disk_nor_brings_it_back(boolean isFull, @TempDir Path folder)
+            throws Exception {
+        Volume volume = Volume.onLoopDevice(folder.resolve("disk"), folder.resolve("image"));
+        try {
+            volume.fill();
+            if (!isFull) {
+                Shell.run("sync", volume.directory().toString()); // as any sync of a member does
+                volume.freeSpace();
+            }
+
+            volume.cutPower();
+            volume.restorePower();
+
+            assertThat(volume.isFull()).isEqualTo(isFull);
+        } finally {
+            volume.close();
+        }
+    }
+
     @Test
     void a_disk_returns_with_its_synced_data_although_another_namespace_keeps_its_mount(@TempDir Path folder)
             throws Exception {
