@@ -9,6 +9,7 @@ import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.faults.store.TextFile;
 import dev.binnacle.harness.host.ClusterReservation;
 import dev.binnacle.harness.nemesis.FaultRecord;
+import dev.binnacle.reports.figure.StepSummary;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import java.io.IOException;
@@ -42,6 +43,7 @@ final class Campaign {
     private final PrintStream out;
     private final @Nullable StoreFile store;
     private final @Nullable Path previousRoot;
+    private final StepSummary summary = new StepSummary();
     private final TreeSet<String> faultKinds = new TreeSet<>();
     private @Nullable SystemUnderTest system; // without a store file, it is the same for every backend
     private @Nullable List<String> notJudged; // what none of the runs so far has judged
@@ -160,10 +162,17 @@ final class Campaign {
     /** Prints the last line and returns the exit code. */
     private int printVerdict(RunVerdict verdict, String subject) throws IOException {
         Path resultPath = options.wantsReport() ? CampaignReports.writeIndex(outputDirectory()) : outputDirectory();
-        ValidatorResult.notJudged(Objects.requireNonNullElse(notJudged, List.of()))
-                .ifPresent(list -> out.println(list.summary()));
-        out.println(verdict + ": " + subject + ", " + okRequestCount + " successful requests, " + faultCount
-                + " faults of " + faultKinds.size() + " kinds; " + resultPath);
+        List<String> remarks = ValidatorResult.notJudged(Objects.requireNonNullElse(notJudged, List.of())).stream()
+                .map(ValidatorResult::summary)
+                .toList();
+        String line = verdict + ": " + subject + ", " + okRequestCount + " successful requests, " + faultCount
+                + " faults of " + faultKinds.size() + " kinds";
+        remarks.forEach(out::println);
+        out.println(line + "; " + resultPath);
+        Path summaryFile = options.summary();
+        if (summaryFile != null) {
+            summary.appendTo(summaryFile, "Campaign " + line, remarks);
+        }
         return switch (verdict) {
             case VALID -> ExitCodes.SUCCESS;
             case INVALID -> ExitCodes.FAILURE;
@@ -243,6 +252,7 @@ final class Campaign {
                     : notJudged.stream().filter(result.notJudged()::contains).toList();
         }
         print(position, plannedRun, result);
+        summary.addRun(plannedRun.title(), result.verdict(), result.validatorResults());
         out.println("  "
                 + (options.wantsReport() && result.hasRunFile() ? CampaignReports.writeReport(directory) : directory));
         return result;

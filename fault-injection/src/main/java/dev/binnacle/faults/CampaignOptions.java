@@ -109,6 +109,9 @@ final class CampaignOptions {
     @Option(names = "--no-report", description = "write no report pages")
     private boolean isWithoutReport;
 
+    @Option(names = "--summary", paramLabel = "FILE", description = "append the verdicts to this file, in Markdown")
+    private @Nullable Path summary;
+
     /** For planted bugs. The Java agent that loads these classes is the file {@code agent.jar} beside the directory. */
     @Option(names = "--patched-classes", hidden = true)
     private @Nullable Path patchedClasses;
@@ -254,6 +257,11 @@ final class CampaignOptions {
 
     boolean hasBackup() {
         return hasBackup;
+    }
+
+    @Nullable
+    Path summary() {
+        return summary;
     }
 
     boolean wantsReport() {

@@ -114,7 +114,7 @@ final class CampaignPlan {
         CampaignScenario defaults = defaults(seed, DEFAULT_WORKLOADS, DEFAULT_KUBERNETES_WORKLOADS);
         try {
             return new PlannedRun(
-                    "scenario " + file.getFileName(), ScenarioParser.parse(TextFile.read(file), defaults));
+                    "scenario " + file.getFileName(), ScenarioParser.parse(TextFile.read(file), defaults), true);
         } catch (IllegalArgumentException e) {
             throw new IOException(file + ": " + e.getMessage(), e);
         }
@@ -149,9 +149,11 @@ final class CampaignPlan {
             return;
         }
         for (String workload : scenario.workloads()) {
-            if (store.api().isKubernetes()
-                    && !Workloads.OF_KUBERNETES.contains(workload)
-                    && scenario.neighbours().isEmpty()) {
+            boolean needsWholeApi = scenario.neighbours().isEmpty()
+                    ? !Workloads.OF_KUBERNETES.contains(workload)
+                    : workload.equals(NeighbourKind.EXPIRING_LEASES.workload())
+                            || workload.equals(NeighbourKind.SLOW_WATCH.workload());
+            if (store.api().isKubernetes() && needsWholeApi) {
                 throw new IllegalArgumentException(
                         "the workload " + workload + " needs 'api etcd' in the store file; 'api kubernetes' allows "
                                 + String.join(", ", Workloads.OF_KUBERNETES));
@@ -177,6 +179,6 @@ final class CampaignPlan {
                 TimeUnit.MILLISECONDS.toNanos(atMs),
                 List.of(BackupTargetFault.NAME),
                 TimeUnit.MILLISECONDS.toNanos(quarterMs)));
-        return new PlannedRun(run.title(), scenario.withFaults(faults));
+        return new PlannedRun(run.title(), scenario.withFaults(faults), run.isRequested());
     }
 }

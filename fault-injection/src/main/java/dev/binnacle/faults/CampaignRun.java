@@ -65,6 +65,7 @@ final class CampaignRun {
 
     private final TestEnvironment environment;
     private final String title;
+    private final boolean isRequested;
     private final CampaignScenario scenario;
     private final Path directory;
     private final @Nullable NeighbourRun neighbourRun; // takes over a scenario with generated clients
@@ -80,6 +81,7 @@ final class CampaignRun {
     /** @param directory where the files of the run go; created if absent */
     CampaignRun(TestEnvironment environment, PlannedRun plannedRun, Path directory) {
         this.environment = environment;
+        this.isRequested = plannedRun.isRequested();
         this.title = plannedRun.title() + ", on " + environment.system().name();
         this.scenario = plannedRun.scenario();
         this.directory = directory;
@@ -260,10 +262,23 @@ final class CampaignRun {
                 directory.resolve("logs"));
     }
 
+    private ValidatorResult checkCoverage(List<FaultRecord> faultRecords) {
+        // Only a scenario or --backup brings the fault of the backup.
+        List<FaultRecord> requested = faultRecords.stream()
+                .filter(fault -> isRequested || fault.affected().fault().equals(BackupTargetFault.NAME))
+                .toList();
+        return RunChecks.unlessLeftOut(
+                RunChecks.coverage(faultRecords, scenario.faults().size()), requested);
+    }
+
     private ValidatorResult checkRestore(CampaignCluster cluster, RunClock runClock) {
         String reason = environment.missingCapabilities().get(Capability.MISHAPS);
         return reason != null
-                ? ValidatorResult.of("restore", RunVerdict.NOT_APPLICABLE, "The restore was skipped: " + reason, 0)
+                ? ValidatorResult.of(
+                        "restore",
+                        isRequested ? RunVerdict.UNKNOWN : RunVerdict.NOT_APPLICABLE,
+                        "The restore was left out: " + reason + ". " + RunChecks.REMEDY_OF_LEFT_OUT,
+                        0)
                 : new RestorePhase(
                                 cluster,
                                 runClock,
@@ -359,8 +374,7 @@ final class CampaignRun {
                     statistics.coverage().gaps()));
             checkMinorityFaults(firstMembers, activeNemesis)
                     .forEach(timed -> results.add(RunChecks.unlessBusy(timed, seconds, cpuPressureSeconds)));
-            results.add(RunChecks.coverage(
-                    activeNemesis.faultRecords(), scenario.faults().size()));
+            results.add(checkCoverage(activeNemesis.faultRecords()));
             results.add(RunChecks.faultRequests(activeNemesis.judgedFaultCount(), activeNemesis.failedRequests()));
             harnessErrors.addAll(activeNemesis.healingErrors());
             runner.cleanUp(workloads, members);

@@ -7,10 +7,18 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-/** A scenario with the title of its report. */
-record PlannedRun(String title, CampaignScenario scenario) {
+/**
+ * A scenario with the title of its report.
+ *
+ * @param isRequested whether the user has written the scenario, so that a run without one of its faults cannot pass
+ */
+record PlannedRun(String title, CampaignScenario scenario, boolean isRequested) {
     private static final long DEFAULT_DURATION_NS = 30_000_000_000L;
     private static final int STEPS_PER_SECOND = 200;
+
+    PlannedRun(String title, CampaignScenario scenario) {
+        this(title, scenario, false);
+    }
 
     /** Loads a scenario from the jar. The defaults are 30 seconds and three members. */
     static PlannedRun bundled(String directory, String name, long seed) throws IOException {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Checks of the run itself: enough load, all planned faults, and recovery after them. */
@@ -20,6 +21,9 @@ public final class RunChecks {
 
     /** Follows the sentence about a missed time limit that is UNKNOWN for this reason. */
     public static final String BUSY = "The machine was busy, so this may be no fault of the members.";
+
+    public static final String REMEDY_OF_LEFT_OUT =
+            "Make that possible, or take it out of the scenario; binnacle campaign doctor lists what this machine supports.";
 
     private RunChecks() {}
 
@@ -115,6 +119,25 @@ public final class RunChecks {
                 + (isComplete ? "." : "; the run ended before the others.");
         return ValidatorResult.of("fault-coverage", verdict, summary, injectedCount)
                 .withEvidence(evidence);
+    }
+
+    /** The coverage is UNKNOWN if a fault that the user has asked for was skipped each time that it was due. */
+    public static ValidatorResult unlessLeftOut(ValidatorResult coverage, List<FaultRecord> requested) {
+        Map<String, String> reasons = new TreeMap<>();
+        requested.forEach(fault -> reasons.merge(
+                String.join(" ", fault.scheduled().words()),
+                fault.skipReason(),
+                (first, later) -> later.isEmpty() ? later : first));
+        List<String> leftOut = reasons.entrySet().stream()
+                .filter(fault -> !fault.getValue().isEmpty())
+                .map(fault -> "'" + fault.getKey() + "' (" + fault.getValue() + ")")
+                .toList();
+        if (leftOut.isEmpty()) {
+            return coverage;
+        }
+        String summary = "The run has left out " + String.join(", ", leftOut) + ". " + REMEDY_OF_LEFT_OUT;
+        return new ValidatorResult(
+                coverage.name(), RunVerdict.UNKNOWN, summary, coverage.checked(), null, coverage.evidence());
     }
 
     /**

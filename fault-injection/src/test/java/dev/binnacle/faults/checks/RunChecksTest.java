@@ -72,6 +72,21 @@ class RunChecksTest {
     }
 
     @Test
+    void a_run_without_a_fault_that_the_user_has_asked_for_is_unknown() {
+        FaultRecord kill = faultRecord("kill", "", VERIFIED, VERIFIED);
+        List<FaultRecord> withoutPowerCut = List.of(kill, faultRecord("power-cut", "it needs root", null, null));
+        List<FaultRecord> withOneOfTwoKills = List.of(faultRecord("kill", "it is not running", null, null), kill);
+
+        ValidatorResult result = RunChecks.unlessLeftOut(RunChecks.coverage(withoutPowerCut, 2), withoutPowerCut);
+
+        assertThat(result.verdict()).isEqualTo(RunVerdict.UNKNOWN);
+        assertThat(result.summary()).contains("'power-cut", "(it needs root)", "campaign doctor");
+        assertThat(RunChecks.unlessLeftOut(RunChecks.coverage(withOneOfTwoKills, 2), withOneOfTwoKills)
+                        .verdict())
+                .isEqualTo(RunVerdict.VALID);
+    }
+
+    @Test
     void an_unfinished_schedule_is_unknown() {
         assertThat(RunChecks.coverage(List.of(faultRecord("kill", "", VERIFIED, VERIFIED)), 2)
                         .verdict())

@@ -10,7 +10,7 @@ final class Markdown {
     private Markdown() {}
 
     static String text(String text) {
-        return text.replaceAll("\\s+", " ").replaceAll("[\\\\`*_\\[\\]<>|&]", "\\\\$0");
+        return text.replaceAll("\\s+", " ").replaceAll("[\\\\`*_\\[\\]<>|&~$]", "\\\\$0");
     }
 
     static String tableHead(String... titles) {
