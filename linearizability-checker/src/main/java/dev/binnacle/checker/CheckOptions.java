@@ -100,7 +100,10 @@ public record CheckOptions(
                 expectation.renamedFunctions()));
     }
 
-    /** Makes a read of nil in a history of Jepsen say that the register was absent, instead of matching every value. */
+    /**
+     * Makes a read of nil in a history of Jepsen differ from the initial value. By default it stands for that value
+     * until the register is written.
+     */
     public CheckOptions withReadsOfNilCounted() {
         return withExpectation(new Expectation(
                 expectation.model(),

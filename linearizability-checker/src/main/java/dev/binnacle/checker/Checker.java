@@ -1,7 +1,7 @@
 package dev.binnacle.checker;
 
+import dev.binnacle.checker.dispatch.KeyScope;
 import dev.binnacle.checker.dispatch.MethodChoice;
-import dev.binnacle.checker.dispatch.OptionRules;
 import dev.binnacle.checker.etcd.HistoryFiles;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.parallel.ParallelCheck;
@@ -28,15 +28,13 @@ public final class Checker {
      *     specification, or if it has no such operation; a violation that is found first is returned
      */
     public static <S> CheckResult<S> check(History history, Specification<S> specification, CheckOptions options) {
-        OptionRules.requireFit(specification, options.expectation());
-        OptionRules.requireRealTime(history, "linearizability");
-        History renamed = history.withRenamedFunctions(options.expectation().renamedFunctions());
-        return ParallelCheck.check(OptionRules.operationsFor(renamed, specification, options), specification, options);
+        return new MethodChoice(history, options).check(specification);
     }
 
     /** Like {@link #check}, with a limit of steps instead of time, so that the verdict is the same in every run. */
     public static <S> Verdict verdict(History history, Specification<S> specification, long stepsMax) {
-        return ParallelCheck.verdict(history, specification, stepsMax);
+        Verdict verdict = ParallelCheck.verdict(history, KeyScope.of(history, specification), stepsMax);
+        return history.source().notes().doubts().isEmpty() ? verdict : verdict.worse(Verdict.UNDECIDED);
     }
 
     /** Reads a file or directory of any supported format and checks it with the model that it implies. */

@@ -11,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A history in columns: about 40 bytes for each operation and one {@link Shape} for equal ones. Operations are numbered
@@ -31,7 +30,6 @@ public final class History {
     private final HistorySource source;
     private final EventPlaces places;
     private final String[] clientNames;
-    private @Nullable History withReadsOfNil; // set once, by the reader that leaves them out
 
     History(
             HistoryColumns columns,
@@ -145,34 +143,6 @@ public final class History {
                 selected, Arrays.copyOf(kept, count), shapes, source, places.inOrder(operations), clientNames);
     }
 
-    /** Returns the history without the reads that returned nil, which {@link #withReadsOfNil} brings back. */
-    History withoutReadsOfNil() {
-        int[] kept = new int[size()];
-        int count = 0;
-        for (int operation = 0; operation < kept.length; operation++) {
-            Shape shape = shape(operation);
-            if (shape.result() != Nil.NIL
-                    || shape.outcome() != Outcome.OK
-                    || !shape.function().equals("read")) {
-                kept[count++] = operation;
-            }
-        }
-        if (count == size()) {
-            return this;
-        }
-        History without = select(Arrays.copyOf(kept, count));
-        without.withReadsOfNil = this;
-        return without;
-    }
-
-    /**
-     * Returns the history with the reads that returned nil. The readers of Jepsen's formats leave them out, because in
-     * a test of registers such a read matches every value, as in knossos.
-     */
-    public History withReadsOfNil() {
-        return withReadsOfNil == null ? this : withReadsOfNil;
-    }
-
     /** Returns the same history with another call or result of one operation. */
     public History replace(int operation, Shape shape) {
         return replace(new int[] {operation}, new Shape[] {shape});
@@ -236,10 +206,8 @@ public final class History {
                     shape.outcome()));
         }
         renames.requireAllUsed();
-        History history = new History(
+        return new History(
                 new HistoryColumns(clients, shapeOf, callNs, returnNs), events, renamed, source, places, clientNames);
-        history.withReadsOfNil = withReadsOfNil == null ? null : withReadsOfNil.withRenamedFunctions(newNames);
-        return history;
     }
 
     /** The index into {@link #shapes()}. */

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe. If several threads record events, or if both ways are mixed, the times must come from one clock, such
  * as {@link System#nanoTime}: they decide the order wherever the order of the recording contradicts them.
+ *
+ * <p>A key, argument or result of {@code null} is {@link Nil#NIL}, and arrays count by their content.
  */
 public final class HistoryBuilder {
     private static final int FIRST_CAPACITY = 1 << 8;
@@ -24,6 +26,7 @@ public final class HistoryBuilder {
     private final Map<Shape, Integer> indexOfShape = new HashMap<>();
     private final List<Shape> shapes = new ArrayList<>();
     private final Map<Integer, Shape> openCalls = new HashMap<>(); // calls without a result yet, by operation
+    private final RecordedValues values = new RecordedValues();
     private int[] clients = new int[FIRST_CAPACITY];
     private int[] shapeOf = new int[FIRST_CAPACITY];
     private long[] callNs = new long[FIRST_CAPACITY];
@@ -99,10 +102,12 @@ public final class HistoryBuilder {
     }
 
     /** Adds a call, in event order. Returns the number to pass to {@link #complete}. */
-    public synchronized int invoke(int client, long atNs, String function, Object key, Object argument) {
+    public synchronized int invoke(
+            int client, long atNs, String function, @Nullable Object key, @Nullable Object argument) {
+        Shape call = values.of(new Shape(function, orNil(key), orNil(argument), Nil.NIL, Outcome.UNKNOWN));
         int operation = addRow(client, atNs, Operation.NEVER);
         invokedCount++;
-        openCalls.put(operation, new Shape(function, key, argument, Nil.NIL, Outcome.UNKNOWN));
+        openCalls.put(operation, call);
         addEvent(History.eventOf(operation, false));
         return operation;
     }
@@ -110,9 +115,10 @@ public final class HistoryBuilder {
     /**
      * Adds the result of a call, in event order. An operation that is never completed stays {@link Outcome#UNKNOWN}.
      */
-    public synchronized void complete(int operation, long atNs, Outcome outcome, Object result) {
+    public synchronized void complete(int operation, long atNs, Outcome outcome, @Nullable Object result) {
         Shape call = removeOpenCall(operation);
-        shapeOf[operation] = intern(new Shape(call.function(), call.key(), call.argument(), result, outcome));
+        shapeOf[operation] =
+                intern(new Shape(call.function(), call.key(), call.argument(), values.of(result), outcome));
         if (outcome != Outcome.UNKNOWN) {
             returnNs[operation] = atNs;
             addEvent(History.eventOf(operation, true));
@@ -136,16 +142,18 @@ public final class HistoryBuilder {
 
     /** Adds an operation with its interval. {@code returnAtNs} is ignored if the outcome is unknown. */
     public synchronized int add(int client, long callAtNs, long returnAtNs, Shape shape) {
+        Shape recorded = values.of(shape);
         int operation = addRow(client, callAtNs, shape.outcome() == Outcome.UNKNOWN ? Operation.NEVER : returnAtNs);
-        shapeOf[operation] = intern(shape);
+        shapeOf[operation] = intern(recorded);
         return operation;
     }
 
     /** Like {@link #add}, but does not look for an equal shape; for formats in which equal shapes are rare. */
     public synchronized int addDistinct(int client, long callAtNs, long returnAtNs, Shape shape) {
+        Shape recorded = values.of(shape);
         int operation = addRow(client, callAtNs, shape.outcome() == Outcome.UNKNOWN ? Operation.NEVER : returnAtNs);
         shapeOf[operation] = shapes.size();
-        shapes.add(shape);
+        shapes.add(recorded);
         return operation;
     }
 
@@ -276,6 +284,10 @@ public final class HistoryBuilder {
             columns.returnNs()[rank] = returnNs[operation];
         }
         return columns;
+    }
+
+    private static Object orNil(@Nullable Object value) {
+        return value == null ? Nil.NIL : value;
     }
 
     private Shape removeOpenCall(int operation) {

@@ -13,9 +13,41 @@ import java.util.List;
  * @param omissions what the file has and the history lacks, each as a phrase such as {@code 2 failed operations}
  */
 public record HistorySource(
-        String name, String format, String model, Object initial, boolean hasClock, List<String> omissions) {
+        String name,
+        String format,
+        String model,
+        Object initial,
+        boolean hasClock,
+        List<String> omissions,
+        Notes notes) {
     public HistorySource {
         omissions = List.copyOf(omissions);
+    }
+
+    /**
+     * What a file says beside its operations.
+     *
+     * @param consistency the consistency model that applies unless an option names one; empty for the strictest
+     * @param faults for the page; no verdict depends on them
+     * @param doubts why the history cannot pass, each with its remedy: the reader has left out something that could
+     *     change the verdict
+     */
+    public record Notes(String consistency, List<Fault> faults, List<String> doubts) {
+        public static final Notes NONE = new Notes("", List.of(), List.of());
+
+        public Notes {
+            faults = List.copyOf(faults);
+            doubts = List.copyOf(doubts);
+        }
+    }
+
+    /** A fault that the test has injected, with times of the clock of the operations. */
+    public record Fault(String text, long startNs, long endNs) {}
+
+    /** The source of a history without notes. */
+    public HistorySource(
+            String name, String format, String model, Object initial, boolean hasClock, List<String> omissions) {
+        this(name, format, model, initial, hasClock, omissions, Notes.NONE);
     }
 
     /** The source of a history that has everything that was recorded. */
@@ -28,19 +60,23 @@ public record HistorySource(
     }
 
     public HistorySource withModel(String newModel) {
-        return new HistorySource(name, format, newModel, initial, hasClock, omissions);
+        return new HistorySource(name, format, newModel, initial, hasClock, omissions, notes);
     }
 
     public HistorySource withInitial(Object newInitial) {
-        return new HistorySource(name, format, model, newInitial, hasClock, omissions);
+        return new HistorySource(name, format, model, newInitial, hasClock, omissions, notes);
     }
 
     public HistorySource withClock(boolean clock) {
-        return new HistorySource(name, format, model, initial, clock, omissions);
+        return new HistorySource(name, format, model, initial, clock, omissions, notes);
     }
 
     public HistorySource withOmissions(List<String> newOmissions) {
-        return new HistorySource(name, format, model, initial, hasClock, newOmissions);
+        return new HistorySource(name, format, model, initial, hasClock, newOmissions, notes);
+    }
+
+    public HistorySource withNotes(Notes newNotes) {
+        return new HistorySource(name, format, model, initial, hasClock, omissions, newNotes);
     }
 
     /** Whether the format records which operation returned before another was called, and not only sessions. */

@@ -66,7 +66,8 @@ final class JepsenEvents {
     private boolean hasKeys; // a field :key, as in porcupine's key-value histories
     private boolean hasKeyValueFunctions;
     private final JepsenValues values = new JepsenValues();
-    private boolean hasClock;
+    private boolean hasTime;
+    private boolean lacksTime;
     private boolean hasUnusualNames; // of fields: with a namespace, or in another letter case
     private int nemesisEvents;
     private @Nullable Map<?, ?> other; // the first map that is not an event
@@ -122,9 +123,11 @@ final class JepsenEvents {
         int client = builder.client(process);
         long timeNs = line;
         if (field(event, "time") instanceof Long instant) {
-            hasClock = true;
+            hasTime = true;
             timeNs = instant;
             skipped.addTime(isCall, instant);
+        } else {
+            lacksTime = true;
         }
         Object named = field(event, "f");
         Object function = named == Nil.NIL ? named : function(named.toString());
@@ -241,10 +244,9 @@ final class JepsenEvents {
         HistorySource source = HistorySource.of(
                         file.toString(),
                         hasKeys ? "porcupine-kv" : withoutCalls.isEmpty() ? format : COMPLETIONS_FORMAT)
-                .withClock(hasClock)
+                .withClock(hasTime && !lacksTime)
                 .withOmissions(skipped.describe());
-        History history = builder.build(hasKeys && hasKeyValueFunctions ? source.withModel("key-value") : source);
-        return hasKeys ? history : history.withoutReadsOfNil();
+        return builder.build(hasKeys && hasKeyValueFunctions ? source.withModel("key-value") : source);
     }
 
     private String describeContent(Path file) {

@@ -44,6 +44,15 @@ final class JepsenValues implements HistoryBuilder.ShapeChange {
         return WRITES.contains(function) || WITHOUT_RESULT.contains(function) || function.equals("acquire");
     }
 
+    static boolean takesValue(String function) {
+        return WRITES.contains(function)
+                || List.of("cas", "txn", "remove", "contains").contains(function);
+    }
+
+    static boolean returnsValue(String function) {
+        return (WITHOUT_ARGUMENT.contains(function) && !function.equals("acquire")) || function.equals("contains");
+    }
+
     /** Notes the value of a call. */
     void noteCall(String function, Object value) {
         if (isIndependent || !(value instanceof List<?> pair) || pair.size() != 2) {

@@ -4,6 +4,8 @@ import dev.binnacle.history.input.Numbers;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -12,8 +14,8 @@ import java.util.Set;
 
 /**
  * Reads Binnacle's own format, JSON lines. The first line is the header, {@code
- * {"format":"binnacle-history","version":1}}, with {@code model} and {@code initial} as options. Each other line is an
- * operation with its interval, {@code
+ * {"format":"binnacle-history","version":1}}, with {@code model}, {@code initial} and {@code consistency} as
+ * options. Each other line is an operation with its interval, {@code
  * {"client":1,"f":"write","key":"x","value":4,"call":10,"return":25,"outcome":"ok"}}, with a {@code result} if the
  * operation returned one; or each is an event as in Jepsen, {@code
  * {"client":1,"type":"invoke","f":"write","value":4,"time":10}}, then {@code ok}, {@code fail} or {@code info}. A file
@@ -21,7 +23,8 @@ import java.util.Set;
  *
  * <p>Outcomes: {@code ok}; {@code refused}, if the condition of the operation did not hold; {@code fail}, if the
  * operation certainly did not happen; {@code info}, if its outcome is unknown. Times are nanoseconds of one clock.
- * {@code "final":true} marks a read that follows the time to converge.
+ * {@code "final":true} marks a read that follows the time to converge. A line {@code
+ * {"fault":"kill n1","start":10,"end":25}} is for the page.
  */
 final class JsonLinesFormat {
     static final int VERSION = 1;
@@ -35,6 +38,7 @@ final class JsonLinesFormat {
     private final OpenCalls calls = new OpenCalls(builder);
 
     private final SkippedInput skipped = new SkippedInput();
+    private final List<HistorySource.Fault> faults = new ArrayList<>();
     private final FunctionRenames renames;
     private boolean hasIntervals;
 
@@ -83,7 +87,9 @@ final class JsonLinesFormat {
         if (builder.size() == 0) {
             throw new MalformedHistoryException(file, 0, "the file has a header, but no operation");
         }
-        return builder.build(source.withOmissions(skipped.describe()));
+        String consistency = isRecord || field(first, "consistency") == Nil.NIL ? "" : text(first, "consistency");
+        return builder.build(source.withOmissions(skipped.describe())
+                .withNotes(new HistorySource.Notes(consistency, faults, skipped.doubts())));
     }
 
     private static HistorySource header(Path file, Map<?, ?> header) throws IOException {
@@ -101,10 +107,15 @@ final class JsonLinesFormat {
     private void readRecord(Map<?, ?> record, long line) throws IOException {
         Object name = field(record, "client");
         if (name == Nil.NIL) {
-            if (record.containsKey("client") || record.containsKey("f")) {
+            if (record.containsKey("client") || record.containsKey("f") || record.containsKey("outcome")) {
                 throw new IOException("the operation has no \"client\"");
             }
-            return; // a note, for example about a fault
+            if (record.get("fault") instanceof String text
+                    && record.get("start") instanceof Long startNs
+                    && record.get("end") instanceof Long endNs) {
+                faults.add(new HistorySource.Fault(text, startNs, Math.max(startNs, endNs)));
+            }
+            return; // any other line is a note
         }
         int client = builder.client(name);
         boolean isInterval = record.containsKey("call");
@@ -113,11 +124,33 @@ final class JsonLinesFormat {
                     "the file mixes operations that have \"call\" with events that have none; use one kind");
         }
         hasIntervals = isInterval;
-        skipped.addUnknownFields(record, isInterval ? INTERVAL_FIELDS : EVENT_FIELDS);
+        Set<String> defined = isInterval ? INTERVAL_FIELDS : EVENT_FIELDS;
+        if (UnknownFields.occurIn(record, defined)) {
+            skipped.unknownFields().add(record, defined, kind(record, isInterval), line);
+        }
         int operation = isInterval ? readInterval(client, record, line) : readEvent(client, record, line);
         if (Boolean.TRUE.equals(record.get("final"))) {
             builder.markFinal(operation);
         }
+    }
+
+    private UnknownFields.Kind kind(Map<?, ?> record, boolean isInterval) {
+        String function = renames.function(field(record, "f").toString()).toLowerCase(Locale.ROOT);
+        String type = field(record, isInterval ? "outcome" : "type").toString().toLowerCase(Locale.ROOT);
+        boolean isCall = isInterval ? !type.equals("fail") : type.equals("invoke");
+        List<String> fields = new ArrayList<>(isCall ? List.of("key", "final") : List.of());
+        Map<String, Class<?>> usual = new HashMap<>();
+        if (isCall && !JepsenValues.returnsValue(function)) {
+            fields.add("value");
+        }
+        if (isCall && JepsenValues.takesValue(function)) {
+            usual.put("value", Object.class);
+        }
+        if (type.equals("ok")) {
+            fields.add("result");
+            usual.putAll(JepsenValues.returnsValue(function) ? Map.of("result", Object.class) : Map.of());
+        }
+        return new UnknownFields.Kind("'" + function + "' (" + type + ")", fields, usual);
     }
 
     /** Returns the number of the operation, -1 if it is left out. */

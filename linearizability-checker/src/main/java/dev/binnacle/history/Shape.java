@@ -1,10 +1,15 @@
 package dev.binnacle.history;
 
+import java.lang.reflect.Array;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * An operation without its client and times. Equal shapes are stored once in a history, so a specification translates
@@ -16,6 +21,12 @@ import java.util.Set;
  * @param result the returned value; {@link Nil} if the outcome is unknown
  */
 public record Shape(String function, Object key, Object argument, Object result, Outcome outcome) {
+    /** A program may pass {@code null} for {@link Nil#NIL}. */
+    public Shape {
+        key = Objects.requireNonNullElse(key, Nil.NIL);
+        argument = Objects.requireNonNullElse(argument, Nil.NIL);
+        result = Objects.requireNonNullElse(result, Nil.NIL);
+    }
 
     // Not the generated methods: they are linked at their first call, which takes 20 ms of a check of 40 ms and cannot
     // be stored in the archive of classes (JDK 17).
@@ -73,6 +84,16 @@ public record Shape(String function, Object key, Object argument, Object result,
     public static String text(Object value) {
         if (value instanceof String word) {
             return isPlainWord(word) ? word : quoted(word);
+        }
+        if (value instanceof byte[] || value instanceof ByteBuffer) {
+            ByteBuffer bytes =
+                    value instanceof byte[] array ? ByteBuffer.wrap(array) : ((ByteBuffer) value).duplicate();
+            return "#bytes " + quoted(StandardCharsets.ISO_8859_1.decode(bytes).toString());
+        }
+        if (value != null && value.getClass().isArray()) {
+            return text(IntStream.range(0, Array.getLength(value))
+                    .mapToObj(index -> Objects.requireNonNullElse(Array.get(value, index), Nil.NIL))
+                    .toList());
         }
         if (value instanceof Map<?, ?> map) {
             List<String> entries = new ArrayList<>();

@@ -1,20 +1,15 @@
 package dev.binnacle.history;
 
-import dev.binnacle.history.input.SmallMap;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 
 /** Counts what a reader leaves out of a history, so that the result can name it. */
 public final class SkippedInput {
-    private static final int FIELDS_MAX = 8;
-
-    private final Set<String> unknownFields = new TreeSet<>();
+    private final UnknownFields unknownFields = new UnknownFields();
     private int failed;
     private int earlyCalls;
     private int withoutTime;
+    private String firstWithoutTime = "";
     private long latestReturnNs = Long.MIN_VALUE;
 
     /** Returns for example {@code 1 read} or {@code 3 reads}. */
@@ -27,20 +22,26 @@ public final class SkippedInput {
         failed++;
     }
 
-    /** Notes an operation that lacks the time of its call or of its return. */
-    public void addWithoutTime() {
-        withoutTime++;
+    /** Notes an operation that lacks the time of its call or of its return, which belongs in the field. */
+    public void addWithoutTime(String field, long line) {
+        if (withoutTime++ == 0) {
+            firstWithoutTime = "line " + line + " has no \"" + field + "\"";
+        }
     }
 
-    /** Notes the fields of a record that its format does not define. */
-    public void addUnknownFields(Map<?, ?> record, Set<String> known) {
-        if (record instanceof SmallMap<?> fields) {
-            for (int index = 0; index < fields.size() && unknownFields.size() < FIELDS_MAX; index++) {
-                if (!known.contains(fields.keyAt(index))) {
-                    unknownFields.add(fields.keyAt(index).toString());
-                }
-            }
+    public UnknownFields unknownFields() {
+        return unknownFields;
+    }
+
+    /** Returns the reasons for {@link HistorySource.Notes#doubts}. */
+    public List<String> doubts() {
+        List<String> doubts = new ArrayList<>();
+        if (withoutTime > 0) {
+            doubts.add("a time is missing in " + count(withoutTime, "operation") + ", so a stale read would pass; "
+                    + firstWithoutTime + ". Record the times of each call and return under these names");
         }
+        doubts.addAll(unknownFields.doubts());
+        return doubts;
     }
 
     /** Notes the time of an event, in a format in which the order of the events counts. */
@@ -63,8 +64,8 @@ public final class SkippedInput {
             phrases.add("the time of " + count(earlyCalls, "call")
                     + ", which is earlier than that of a return before it in the file; the order of the file counts");
         }
-        if (!unknownFields.isEmpty()) {
-            phrases.add("fields that the format does not define: " + String.join(", ", unknownFields));
+        if (!unknownFields.names().isEmpty()) {
+            phrases.add("fields that the format does not define: " + String.join(", ", unknownFields.names()));
         }
         return phrases;
     }

@@ -32,9 +32,10 @@ final class CheckArguments {
               --consistency MODEL  for transactions: such as snapshot-isolation or serializable (default:
                                    strict-serializable); all anomalies are reported
                                    for registers: sequential or causal (default: linearizable)
+                                   for a class: sequential (default: linearizable)
               --rename OLD=NEW     give a function the name that the model has for it, such as fetch=read,store=write
-              --count-nil-reads    in Jepsen's formats: a read of nil says that the register was absent
-                                   (default without --consistency: it matches every value, as in knossos)
+              --count-nil-reads    in Jepsen's formats: a read of nil differs from the --initial value (default
+                                   without --consistency: it stands for that value until the first write)
               --time-limit TIME    for each file, such as 500ms, 60s or 5m (default: 60s)
               --memory-limit SIZE  for the search, such as 512m (default: a third of the heap)
               --threads N          number of threads (default: the number of processors)
@@ -58,7 +59,7 @@ final class CheckArguments {
               binnacle check results/* --junit verdicts.xml --github  in continuous integration
               binnacle check /tmp/TestRobustness/1734/                directory of etcd's robustness tests
 
-            exit code: 0 linearizable or valid, 1 violation, 2 undecided, 3 bad input
+            exit code: 0 linearizable or valid, 1 violation, 2 undecided or not fully judged, 3 bad input
             """;
 
     private final List<Path> files = new ArrayList<>();

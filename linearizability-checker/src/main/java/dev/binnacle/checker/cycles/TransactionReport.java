@@ -10,9 +10,11 @@ import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Collects the findings for all independent keys of a history of transactions, and describes them. */
@@ -40,7 +42,11 @@ final class TransactionReport {
     void add(List<RecordedTransaction> part, Findings findings) {
         verdict = verdict.worse(findings.verdict());
         isListComplete &= findings.isListComplete();
+        Set<List<Object>> seen = new HashSet<>(); // a transaction may show one anomaly in several of its steps
         for (Anomaly each : findings.anomalies()) {
+            if (!seen.add(List.of(each.name(), each.description(), each.transactions(), each.reasons()))) {
+                continue;
+            }
             List<Integer> operations = each.transactions().stream()
                     .map(index -> part.get(index).operation())
                     .toList();

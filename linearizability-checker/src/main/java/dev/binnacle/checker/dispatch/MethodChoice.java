@@ -1,6 +1,7 @@
 package dev.binnacle.checker.dispatch;
 
 import dev.binnacle.checker.CheckOptions;
+import dev.binnacle.checker.CheckResult;
 import dev.binnacle.checker.Expectation;
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.cycles.ConsistencyModel;
@@ -14,6 +15,7 @@ import dev.binnacle.checker.model.DrainedQueue;
 import dev.binnacle.checker.model.FifoQueue;
 import dev.binnacle.checker.model.ListAppend;
 import dev.binnacle.checker.model.MultiRegister;
+import dev.binnacle.checker.model.OwnModels;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.model.Specifications;
 import dev.binnacle.checker.model.UnorderedQueue;
@@ -24,6 +26,7 @@ import dev.binnacle.checker.report.Report;
 import dev.binnacle.checker.report.SearchReport;
 import dev.binnacle.checker.revisions.EtcdReport;
 import dev.binnacle.checker.search.Budget;
+import dev.binnacle.checker.sequential.OwnModelCheck;
 import dev.binnacle.checker.sequential.SequentialCheck;
 import dev.binnacle.checker.signature.Misfit;
 import dev.binnacle.checker.signature.Signature;
@@ -37,6 +40,7 @@ import dev.binnacle.history.Shape;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -57,15 +61,73 @@ public final class MethodChoice {
 
     public MethodChoice(History recorded, CheckOptions options) {
         this.recorded = recorded.withRenamedFunctions(options.expectation().renamedFunctions());
-        this.options = options;
+        this.options = options.expectation().consistency().isEmpty()
+                ? options.withConsistency(recorded.source().notes().consistency())
+                : options;
         this.budget = Budget.of(options.timeLimitNs(), options.frontierBytesMax());
-        this.expected = options.expectation();
+        this.expected = this.options.expectation();
     }
 
     /** Checks the history against the model that the options name or that it implies. */
     public Report report() {
+        Report report = reportAsRecorded();
+        return report.isValid()
+                ? Doubts.apply(
+                        report,
+                        Doubts.ofRecording(
+                                recorded,
+                                other -> again(other).reportAsRecorded().verdict()))
+                : report;
+    }
+
+    /** Checks the history against a specification that a program has created. */
+    public <S> Report report(Specification<S> specification) {
+        Report report = reportAsRecorded(specification);
+        return report.isValid()
+                ? Doubts.apply(
+                        report,
+                        Doubts.ofRecording(
+                                recorded,
+                                other -> again(other)
+                                        .reportAsRecorded(specification)
+                                        .verdict()))
+                : report;
+    }
+
+    /** Searches for a linearization, without an explanation. */
+    public <S> CheckResult<S> check(Specification<S> specification) {
+        OptionRules.requireLinearizability(specification.name(), expected);
+        OptionRules.requireFit(specification, expected);
+        OptionRules.requireRealTime(recorded, "linearizability");
+        History history = OptionRules.operationsFor(recorded, specification, options);
+        CheckResult<S> result = KeyScope.check(history, specification, options);
+        List<String> doubts = new ArrayList<>();
+        if (result.isValid()) {
+            doubts.addAll(Doubts.ofModel(history, specification, SearchReport.of(result), this::verdict));
+            doubts.addAll(Doubts.ofRecording(history, other -> verdict(other, specification)));
+        }
+        return doubts.isEmpty()
+                ? result
+                : new CheckResult<>(
+                        history,
+                        result.specification(),
+                        result.split(),
+                        result.parts(),
+                        doubts.get(0),
+                        result.checkNs());
+    }
+
+    private MethodChoice again(History other) {
+        return new MethodChoice(other, options.withRenamedFunctions(Map.of()).withTimeLimit(budget.timeLeft()));
+    }
+
+    private Verdict verdict(History history, Specification<?> specification) {
+        return again(history).reportObject(history, specification).verdict();
+    }
+
+    private Report reportAsRecorded() {
         if (isEtcd()) {
-            return reportEtcd().withNotJudged(NotJudged.of(recorded, 0));
+            return reportEtcd().withNotJudged(NotJudged.of(recorded));
         }
         if (expected.model().equals("etcd")
                 || (expected.model().isEmpty() && recorded.source().model().equals("etcd"))) {
@@ -79,14 +141,16 @@ public final class MethodChoice {
                 && !Values.canonical(initial).equals(recorded.source().initial())) {
             throw new IllegalArgumentException("in this format every key starts with 0; leave out the initial value");
         }
-        History all = recorded.withReadsOfNil().withLowerCaseFunctions();
+        History all = recorded.withLowerCaseFunctions();
         Signature signature = ModelChoice.choose(all, Workload.canonicalName(expected.model()), initial);
         try {
             Report report = reportAs(signature.name(), all, initial);
             if (report.verdict() == Verdict.VIOLATION && !ModelChoice.isNamed(recorded, expected.model())) {
                 requireCertainModel(signature, all, initial);
             }
-            return report.withNotJudged(signature.describeUnused(all));
+            boolean hasJudgedResults =
+                    report.isValid() && !Workload.exists(report.header().model()) && Doubts.showsState(signature);
+            return report.withNotJudged(signature.describeUnused(all, !hasJudgedResults));
         } catch (Budget.ExhaustedException e) {
             return new Report(
                     new Report.ReportHeader(
@@ -117,31 +181,38 @@ public final class MethodChoice {
         return reportWorkload(model, all, initial);
     }
 
-    /** Checks the history against a specification that a program has created. */
-    public <S> Report report(Specification<S> specification) {
+    private <S> Report reportAsRecorded(Specification<S> specification) {
         OptionRules.requireFit(specification, expected);
         OptionRules.requireRealTime(recorded, "linearizability");
         History history = OptionRules.operationsFor(recorded, specification, options);
-        List<String> unused = List.of();
-        if (specification.getClass().getPackageName().equals(Specification.class.getPackageName())
-                && Signatures.names().contains(specification.name())) {
+        Signature signature = null;
+        if (!OwnModels.isOwn(specification) && Signatures.names().contains(specification.name())) {
             Object initial = specification instanceof MultiRegister registers
                     ? registers.initialValue()
                     : specification instanceof CasRegister register ? register.initial() : Nil.NIL;
-            unused = ModelChoice.choose(history, specification.name(), initial).describeUnused(history);
+            signature = ModelChoice.choose(history, specification.name(), initial);
         }
-        int readsOfNil = recorded.withReadsOfNil().size() - history.size();
         Report report;
         try {
-            report = search(history, specification, options);
+            report = reportObject(history, specification);
         } catch (IllegalArgumentException e) {
             requireActions(history, specification);
             throw e;
         }
-        if (report.isValid()) {
-            report = report.withJudgedCount(countObservations(history, specification, readsOfNil));
-        }
-        return report.withNotJudged(NotJudged.of(history, readsOfNil)).withNotJudged(unused);
+        report = completed(report, history, specification).withNotJudged(KeyScope.notJudged(history, specification));
+        return signature == null
+                ? report
+                : report.withNotJudged(
+                        signature.describeUnused(history, !report.isValid() || !Doubts.showsState(signature)));
+    }
+
+    private Report completed(Report report, History history, Specification<?> specification) {
+        Report counted = report.withNotJudged(NotJudged.of(history));
+        return report.isValid()
+                ? Doubts.apply(
+                        counted.withJudgedCount(countObservations(history, specification)),
+                        Doubts.ofModel(history, specification, report, this::verdict))
+                : counted;
     }
 
     /** Names the line of the first operation that the specification rejects. */
@@ -190,34 +261,37 @@ public final class MethodChoice {
         if (name.equals("causal") || name.equals("monotonic")) {
             OptionRules.requireSessions(history, "the workload " + name);
         }
-        return Workload.check(name, history, initial, budget).withNotJudged(NotJudged.of(history, 0));
+        return Workload.check(name, history, initial, budget).withNotJudged(NotJudged.of(history));
     }
 
     private Report reportModel(Specification<?> specification, Object initial) {
-        History history =
-                OptionRules.operationsFor(recorded, specification, options).withLowerCaseFunctions();
-        int readsOfNil = recorded.withReadsOfNil().size() - history.size();
-        Report report = report(history, specification, initial);
-        if (report.isValid()) {
-            report = report.withJudgedCount(countObservations(history, specification, readsOfNil));
-        }
-        return report.withNotJudged(NotJudged.of(history, readsOfNil));
+        History history = OptionRules.operationsFor(recorded.withLowerCaseFunctions(), specification, options);
+        Report report = specification instanceof ListAppend || specification instanceof MultiRegister
+                ? reportTransactions(history, specification, initial)
+                : reportObject(history, specification);
+        return completed(report, history, specification);
     }
 
-    private Report report(History history, Specification<?> specification, Object initial) {
-        if (specification instanceof ListAppend || specification instanceof MultiRegister) {
-            return reportTransactions(history, specification, initial);
-        }
-        if (specification instanceof CasRegister register && OptionRules.isSequential(expected)) {
+    private <S> Report reportObject(History history, Specification<S> specification) {
+        if (OptionRules.isSequential(expected)
+                && (specification instanceof CasRegister || OwnModels.isOwn(specification))) {
             OptionRules.requireSessions(history, "sequential consistency");
-            return SequentialCheck.report(history, register, options);
+            return specification instanceof CasRegister register
+                    ? SequentialCheck.report(history, register, options)
+                    : OwnModelCheck.report(
+                            history,
+                            KeyScope.of(history, specification),
+                            options,
+                            limits -> KeyScope.check(history, specification, limits)
+                                    .isValid());
         }
         OptionRules.requireLinearizability(specification.name(), expected);
         if ((specification instanceof FifoQueue || specification instanceof UnorderedQueue)
                 && DrainedQueue.hasDrain(history)) {
             return reportDrained(history, specification);
         }
-        return search(history, specification, options);
+        return SearchReport.of(
+                KeyScope.check(history, specification, options), Duration.ofNanos(options.timeLimitNs()));
     }
 
     private Report reportDrained(History history, Specification<?> queue) {
@@ -286,7 +360,7 @@ public final class MethodChoice {
     }
 
     /** A history in which nothing can be wrong is not evidence, so it must not pass. */
-    private static long countObservations(History history, Specification<?> specification, int ignoredReads) {
+    private static long countObservations(History history, Specification<?> specification) {
         int returned = 0;
         int[] counts = new int[history.shapes().size()];
         for (int operation = 0; operation < history.size(); operation++) {
@@ -301,7 +375,7 @@ public final class MethodChoice {
                     : 0;
         }
         if (observations == 0) {
-            throw nothingToJudge(history, returned, ignoredReads);
+            throw nothingToJudge(history, returned);
         }
         return observations;
     }
@@ -312,15 +386,9 @@ public final class MethodChoice {
         return isDrain ? shape.outcome() == Outcome.OK : specification.observes(shape);
     }
 
-    private static IllegalArgumentException nothingToJudge(History history, int returned, int ignored) {
+    private static IllegalArgumentException nothingToJudge(History history, int returned) {
         return new IllegalArgumentException("nothing can be judged: " + returned + " of " + history.size()
-                + " operations returned, and none of them observed anything"
-                + (ignored == 0
-                        ? ""
-                        : "; " + (ignored == 1 ? "1 read of nil was" : ignored + " reads of nil were")
-                                + " ignored, because nil matches every value in Jepsen's formats. With"
-                                + " --count-nil-reads, nil means that"
-                                + " the register is absent"));
+                + " operations returned, and none of them observed anything");
     }
 
     private boolean isEtcd() {
@@ -336,12 +404,9 @@ public final class MethodChoice {
         OptionRules.requireFitForEtcd(expected);
         Report replayed = EtcdReport.of(recorded, budget.timeLeft());
         if (replayed.verdict() == Verdict.UNDECIDED && EtcdCounts.of(recorded).total() == 0) {
-            throw nothingToJudge(
-                    recorded,
-                    (int) recorded.shapes().stream()
-                            .filter(shape -> shape.result() != Nil.NIL)
-                            .count(),
-                    0);
+            throw nothingToJudge(recorded, (int) recorded.shapes().stream()
+                    .filter(shape -> shape.result() != Nil.NIL)
+                    .count());
         }
 
         if (replayed.verdict() != Verdict.UNDECIDED || !EtcdKeySpace.isExactFor(recorded)) {

@@ -13,13 +13,8 @@ import java.util.List;
 final class NotJudged {
     private NotJudged() {}
 
-    /** @param readsOfNil the number of those that were left out of the history */
-    static List<String> of(History history, int readsOfNil) {
+    static List<String> of(History history) {
         List<String> phrases = new ArrayList<>();
-        if (readsOfNil > 0) {
-            phrases.add(SkippedInput.count(readsOfNil, "read") + " of nil, which matches every value in Jepsen's"
-                    + " formats; with --count-nil-reads it means that the register is absent");
-        }
         int unanswered = 0;
         int errors = 0;
         for (int operation = 0; operation < history.size(); operation++) {

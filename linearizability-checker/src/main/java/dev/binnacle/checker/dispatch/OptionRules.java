@@ -10,8 +10,12 @@ import dev.binnacle.checker.model.Values;
 import dev.binnacle.checker.signature.Misfit;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
+import dev.binnacle.history.Outcome;
+import dev.binnacle.history.Shape;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Which options apply to which model. An option that would be ignored is an error. */
@@ -20,7 +24,6 @@ public final class OptionRules {
 
     /** With a specification as an object, the options may only repeat what it says. */
     public static void requireFit(Specification<?> specification, Expectation expected) {
-        requireLinearizability(specification.name(), expected);
         if (expected.model().isEmpty() && expected.initial() == Nil.NIL) {
             return;
         }
@@ -39,12 +42,12 @@ public final class OptionRules {
         }
     }
 
-    static void requireLinearizability(String model, Expectation expected) {
+    public static void requireLinearizability(String model, Expectation expected) {
         if (isSequential(expected)) {
             throw new IllegalArgumentException(
-                    "sequential consistency is for the built-in models register, cas-register,"
-                            + " multi-register and list-append, selected by name; the model " + model
-                            + " is checked for linearizability");
+                    "sequential consistency is for the models register, cas-register, multi-register and list-append,"
+                            + " and for models of your own, through the command or Checker.report; here the model "
+                            + model + " is checked for linearizability");
         }
         if (!expected.consistency().isEmpty()
                 && ConsistencyModel.named(expected.consistency()) != ConsistencyModel.STRICT_SERIALIZABLE) {
@@ -69,26 +72,39 @@ public final class OptionRules {
     }
 
     /**
-     * A read of nil says something about a set or a counter. Whether it does about a register is an option. It is the
-     * usual result of a stale read, so it counts under every consistency model that is named: all judge the same reads.
+     * A read of nil says that nobody has written the register. Jepsen's tests also record it for a register that is
+     * checked with an initial value, so there it stands for that value, unless a write had returned before its call.
      */
     public static History operationsFor(History history, Specification<?> specification, CheckOptions options) {
-        boolean counts = options.expectation().countsReadsOfNil()
-                || !options.expectation().consistency().isEmpty()
-                || specification.name().equals("set")
-                || specification.name().equals("counter");
-        if (counts) {
-            return history.withReadsOfNil();
+        if (!(specification instanceof CasRegister register)
+                || register.initial() == Nil.NIL
+                || !history.source().repeatsArguments()
+                || options.expectation().countsReadsOfNil()
+                || !options.expectation().consistency().isEmpty()) {
+            return history;
         }
-        boolean omitsPairsOfNil = specification.name().equals("versioned-register")
-                && history.source().repeatsArguments();
-        return !omitsPairsOfNil
-                ? history
-                : history.select(IntStream.range(0, history.size())
-                        .filter(operation ->
-                                !(history.shape(operation).function().equalsIgnoreCase("read")
-                                        && history.shape(operation).result().equals(List.of(Nil.NIL, Nil.NIL))))
-                        .toArray());
+        Set<Object> written = new HashSet<>();
+        IntStream.Builder reads = IntStream.builder();
+        for (int position = 0; position < history.eventCount(); position++) {
+            int event = history.event(position);
+            Shape shape = history.shape(History.operationOf(event));
+            boolean isReadOfNil = shape.function().equals("read") && shape.result() == Nil.NIL;
+            if (shape.outcome() == Outcome.OK && History.isReturn(event) && shape.argument() != Nil.NIL) {
+                written.add(shape.key());
+            } else if (shape.outcome() == Outcome.OK
+                    && !History.isReturn(event)
+                    && isReadOfNil
+                    && !written.contains(shape.key())) {
+                reads.add(History.operationOf(event));
+            }
+        }
+        int[] unwritten = reads.build().toArray();
+        return history.replace(
+                unwritten,
+                IntStream.of(unwritten)
+                        .mapToObj(read ->
+                                new Shape("read", history.shape(read).key(), Nil.NIL, register.initial(), Outcome.OK))
+                        .toArray(Shape[]::new));
     }
 
     /** Refuses a history that records only the order of each session. */

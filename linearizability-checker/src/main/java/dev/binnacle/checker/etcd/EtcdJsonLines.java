@@ -44,21 +44,7 @@ public final class EtcdJsonLines {
     /** The results of most writes; shared, because a long history has a million of them. */
     private static final List<Result> ONLY_EMPTY_RESULT = List.of(Result.NOTHING);
 
-    private static final Set<String> FIELDS =
-            Set.of(("client f call return outcome key end value lease at limit serializable"
-                            + " keysOnly countOnly compare success failure prevKv revision error kvs count"
-                            + " deleted prev succeeded"
-                            + " results responses more")
-                    .split(" ", -1));
-
     private static final Set<String> FUNCTIONS_WITH_KEY = Set.of("put", "delete", "range", "get");
-
-    private static final List<String> PARTS =
-            List.of("kvs", "prev", "compare", "success", "failure", "results", "responses", "events", "kv");
-    private static final Set<String> FIELDS_OF_PARTS =
-            Set.of(("f key end value lease limit keysOnly countOnly target op kvs count deleted prev create mod version"
-                            + " revision events progress compact type kv prevKv more")
-                    .split(" ", -1));
 
     private EtcdJsonLines() {}
 
@@ -81,25 +67,26 @@ public final class EtcdJsonLines {
         JsonReader reader = new JsonReader(in);
         HistoryBuilder builder = new HistoryBuilder();
         SkippedInput skipped = new SkippedInput();
+        EtcdFieldNames names = new EtcdFieldNames(skipped.unknownFields());
         Object initial;
         try {
             reader.enterArray();
             initial = initial(EtcdJsonFields.of(reader.next().orElse(Map.of())));
             for (Optional<Object> next = reader.next(); next.isPresent(); next = reader.next()) {
                 EtcdJsonFields fields = EtcdJsonFields.of(next.get());
-                if (fields.has("f")) {
-                    skipped.addUnknownFields(fields.map(), FIELDS);
-                    addUnknownFieldsOfParts(fields.map(), skipped);
-                    if (keyword(fields, "outcome").equals("fail")) {
-                        skipped.addFailed();
-                    } else {
-                        add(builder, fields, firstLine + reader.line() - 1);
-                        if (lacksTime(fields)) {
-                            skipped.addWithoutTime();
-                        }
+                long line = firstLine + reader.line() - 1;
+                if (!fields.has("f")) {
+                    if (fields.has("outcome") || (fields.has("client") && fields.has("call"))) {
+                        throw new IOException("the request has no \"f\"");
                     }
-                } else if (fields.has("client") && fields.has("call")) {
-                    throw new IOException("the request has no \"f\"");
+                } else if (keyword(fields, "outcome").equals("fail")) {
+                    skipped.addFailed();
+                } else {
+                    add(builder, fields, line);
+                    names.add(fields.map(), keyword(fields, "outcome").equals("ok") && !fields.has("error"), line);
+                    if (lacksTime(fields)) {
+                        skipped.addWithoutTime(fields.has("call") ? "return" : "call", line);
+                    }
                 }
             }
         } catch (IOException | IllegalArgumentException | ArithmeticException e) {
@@ -112,7 +99,8 @@ public final class EtcdJsonLines {
                 .withModel("etcd")
                 .withClock(true)
                 .withInitial(initial)
-                .withOmissions(skipped.describe()));
+                .withOmissions(skipped.describe())
+                .withNotes(new HistorySource.Notes("", List.of(), skipped.doubts())));
     }
 
     private static Object initial(EtcdJsonFields header) throws IOException {
@@ -156,18 +144,6 @@ public final class EtcdJsonLines {
                 isUnknown ? Outcome.UNKNOWN : Outcome.OK);
         int operation = builder.addDistinct(Math.toIntExact(fields.number("client", 0)), call, returned, shape);
         builder.locate(operation, false, line, -1);
-    }
-
-    private static void addUnknownFieldsOfParts(Map<?, ?> record, SkippedInput skipped) {
-        for (String name : PARTS) {
-            Object value = record.get(name);
-            for (Object part : value instanceof List<?> items ? items : value == null ? List.of() : List.of(value)) {
-                if (part instanceof Map<?, ?> fields) {
-                    skipped.addUnknownFields(fields, FIELDS_OF_PARTS);
-                    addUnknownFieldsOfParts(fields, skipped);
-                }
-            }
-        }
     }
 
     /** An absent field counts as zero or empty. Where no successful request can have that, it is missing by mistake. */

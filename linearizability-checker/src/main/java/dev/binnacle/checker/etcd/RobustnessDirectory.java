@@ -41,6 +41,7 @@ public final class RobustnessDirectory {
     private static final Pattern CLIENT_FOLDER = Pattern.compile("client-(\\d{1,6})$");
 
     private final HistoryBuilder builder = new HistoryBuilder();
+    private final SkippedInput skipped = new SkippedInput();
     private int watchers;
     private int defragmentations;
 
@@ -83,6 +84,7 @@ public final class RobustnessDirectory {
         return builder.build(HistorySource.of(path.toString(), "etcd-robustness")
                 .withModel("etcd")
                 .withClock(true)
+                .withNotes(new HistorySource.Notes("", List.of(), skipped.doubts()))
                 .withOmissions(
                         defragmentations == 0
                                 ? List.of()
@@ -116,7 +118,7 @@ public final class RobustnessDirectory {
                 if (isWatch) {
                     addWatch(EtcdJsonFields.of(next.get()), watcher(file));
                 } else {
-                    addOperation(EtcdJsonFields.of(next.get()));
+                    addOperation(EtcdJsonFields.of(next.get()), reader.line());
                 }
             }
         } catch (IOException | IllegalArgumentException e) {
@@ -124,12 +126,16 @@ public final class RobustnessDirectory {
         }
     }
 
-    private void addOperation(EtcdJsonFields fields) throws IOException {
+    private void addOperation(EtcdJsonFields fields, long line) throws IOException {
         EtcdJsonFields output = fields.object("Output");
         EtcdRequest request = request(fields.object("Input"));
         if (request == null) {
             defragmentations++;
             return;
+        }
+        if (!fields.has("Call")
+                || (!fields.has("Return") && output.text("Error").isEmpty())) {
+            skipped.addWithoutTime(fields.has("Call") ? "Return" : "Call", line);
         }
         boolean isUnknown =
                 !output.text("Error").isEmpty() || fields.number("Return", Long.MAX_VALUE) == Long.MAX_VALUE;

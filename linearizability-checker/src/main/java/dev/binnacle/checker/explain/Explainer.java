@@ -3,6 +3,7 @@ package dev.binnacle.checker.explain;
 import dev.binnacle.checker.CheckResult;
 import dev.binnacle.checker.model.DrainedQueue;
 import dev.binnacle.checker.model.FencedLock;
+import dev.binnacle.checker.model.SetModel;
 import dev.binnacle.checker.model.UnorderedQueue;
 import dev.binnacle.checker.search.Budget;
 import dev.binnacle.checker.search.PartVerdict;
@@ -70,18 +71,31 @@ public final class Explainer<S> {
     private Explanation explain() {
         int rank = part.size() <= EXACT_OPERATIONS_MAX ? firstFailing() : firstFailingNearby();
         int failing = part.returned(rank);
-        Window<S> window = windows.shortestUntil(part.returnAt(failing));
+        Optional<Excerpt<S>> excerpt =
+                part.specification() instanceof SetModel && part.size() > ViolationText.LISTED_MAX
+                        ? WrongElements.of(part, failing)
+                        : Optional.empty();
+        Window<S> window = excerpt.isPresent() ? excerpt.get().window() : windows.shortestUntil(part.returnAt(failing));
         Window<S> core = window == null
                 ? windows.prefix(part.returnAt(failing)).with(List.of(part.until(failing, PartHistory.NEVER)))
-                : withFailing(CoreMinimizer.minimize(window, part.id(failing)), failing);
+                : excerpt.isPresent() ? window : withFailing(CoreMinimizer.minimize(window, part.id(failing)), failing);
+        if (part.specification() instanceof RecordedActions
+                && (window == null || core.operations().size() > ViolationText.LISTED_MAX)) {
+            excerpt = LastSteps.of(part, windows.prefix(part.returnAt(failing)), failing);
+            core = excerpt.map(Excerpt::window).orElse(core);
+        }
+        boolean isCoreKnown = window != null || excerpt.isPresent();
         Blame blame = Blame.find(part, core, failing);
         return new Explanation(
                         history.operation(part.id(failing)),
                         withRealInstants(core.operations()),
                         core.describeStarts(),
                         new ViolationText<>(part, failing, core, blame, scope)
-                                .sentences(window != null, possibleStates(failing)),
-                        window == null ? List.of() : core.attempts(ATTEMPTS_MAX, history),
+                                .sentences(
+                                        isCoreKnown,
+                                        possibleStates(failing),
+                                        excerpt.map(Excerpt::sentences).orElse(List.of())),
+                        isCoreKnown ? core.attempts(ATTEMPTS_MAX, history) : List.of(),
                         core.isRefutedExhaustively())
                 .withBlamed(blame.operation());
     }

@@ -175,7 +175,7 @@ final class FailedWrites<S> {
         try {
             return specification.part(succeeded).equals(specification.part(observer.shape()))
                     && explains.test(succeeded);
-        } catch (IllegalArgumentException e) {
+        } catch (RuntimeException e) {
             return false; // the model has never had to accept this call
         }
     }

@@ -3,6 +3,7 @@ package dev.binnacle.checker.explain;
 import dev.binnacle.checker.model.Action;
 import dev.binnacle.checker.model.Effect;
 import dev.binnacle.checker.model.Guarded;
+import dev.binnacle.checker.model.OwnModels;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.search.Budget;
 import dev.binnacle.history.History;
@@ -12,6 +13,7 @@ import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +37,7 @@ final class PartHistory<S> {
     PartHistory(History history, Specification<S> specification, int[] ids, Budget time) {
         this.time = time;
         this.history = history;
-        this.specification = specification;
+        this.specification = OwnModels.isOwn(specification) ? new RecordedActions<>(specification) : specification;
         this.ids = ids;
         this.callAt = new int[ids.length];
         this.returnAt = new int[ids.length];
@@ -144,12 +146,17 @@ final class PartHistory<S> {
 
     /** Returns the operation without its return and its result. */
     Operation maybeHappened(int index) {
-        return withoutResult(operation(index, history.shape(ids[index]), Operation.NEVER));
+        return withoutResult(operation(index, history.shape(ids[index]), Operation.NEVER), specification);
     }
 
-    static Operation withoutResult(Operation operation) {
-        Shape shape = operation.shape();
-        Shape unknown = new Shape(shape.function(), shape.key(), shape.argument(), Nil.NIL, Outcome.UNKNOWN);
+    Window<S> window(List<Operation> operations, S start) {
+        return new Window<>(specification, operations, List.of(start), false, time);
+    }
+
+    static Operation withoutResult(Operation operation, Specification<?> specification) {
+        Shape shape = RecordedActions.recorded(operation.shape());
+        Object result = specification instanceof RecordedActions ? new RecordedActions.Later(shape) : Nil.NIL;
+        Shape unknown = new Shape(shape.function(), shape.key(), shape.argument(), result, Outcome.UNKNOWN);
         return new Operation(operation.id(), operation.client(), operation.callNs(), Operation.NEVER, unknown);
     }
 

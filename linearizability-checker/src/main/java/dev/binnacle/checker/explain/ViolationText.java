@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
  * Describes a violation in sentences: the client, the place in the file, the possible states and the returned value,
  * the write that the operation missed, and the operation to blame.
  */
-final class ViolationText<S> {
+public final class ViolationText<S> {
 
-    private static final int LISTED_MAX = 12;
+    static final int LISTED_MAX = 12;
     private static final int VALUE_LENGTH_MAX = 200;
     private static final long STEPS_MIN = 200_000;
     private static final long STEPS_PER_OPERATION = 20;
@@ -57,8 +57,9 @@ final class ViolationText<S> {
      *
      * @param isCoreKnown whether the core is a violation by itself
      * @param states all that are possible while the operation is open; empty if they are not known
+     * @param aboutCore the sentences that precede its list
      */
-    List<String> sentences(boolean isCoreKnown, Set<S> states) {
+    List<String> sentences(boolean isCoreKnown, Set<S> states, List<String> aboutCore) {
         List<String> sentences = new ArrayList<>();
         Shape shape = operation.shape();
         sentences.add(capitalized(history.clientName(operation.id())) + " called '" + shorten(shape.call()) + "' "
@@ -82,6 +83,7 @@ final class ViolationText<S> {
         if (blame.operation() >= 0) {
             sentences.add(describeBlame());
         }
+        sentences.addAll(aboutCore);
         if (isCoreKnown) {
             addCore(sentences);
         }
@@ -108,7 +110,9 @@ final class ViolationText<S> {
                         ? "This operation alone is not possible"
                         : "These " + size + " operations alone fit no order")
                 + describeStarts() + ":");
-        for (Operation each : core.operations().subList(0, Math.min(LISTED_MAX, size))) {
+        int failingAt = core.operations().stream().map(Operation::id).toList().indexOf(operation.id());
+        int first = Math.max(0, Math.min(size - LISTED_MAX, failingAt - LISTED_MAX / 2)); // around the failing one
+        for (Operation each : core.operations().subList(first, Math.min(first + LISTED_MAX, size))) {
             boolean isOpen = each.returnNs() == Operation.NEVER && part.returnAtOf(each.id()) > part.returnAt(failing);
             Shape shown = isOpen ? each.shape() : history.shape(each.id());
             sentences.add("  " + history.clientName(each.id()) + ": " + shorten(shown.describe()) + " ("
@@ -166,7 +170,7 @@ final class ViolationText<S> {
     }
 
     /** A text or a list may have thousands of elements; its end has the latest ones. */
-    private static String shorten(String text) {
+    public static String shorten(String text) {
         int half = VALUE_LENGTH_MAX / 2;
         return text.length() <= VALUE_LENGTH_MAX
                 ? text

@@ -1,11 +1,13 @@
 package dev.binnacle.checker.explain;
 
+import dev.binnacle.checker.CheckResult;
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.WitnessVerifier;
 import dev.binnacle.checker.model.Guarded;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.parallel.ParallelCheck;
 import dev.binnacle.checker.search.Budget;
+import dev.binnacle.checker.search.PartVerdict;
 import dev.binnacle.history.History;
 import dev.binnacle.history.HistoryBuilder;
 import dev.binnacle.history.HistorySource;
@@ -13,7 +15,9 @@ import dev.binnacle.history.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Some operations of a part and all states in which the object may have been before them. If no order of the operations
@@ -44,7 +48,8 @@ record Window<S>(
         List<Operation> known = new ArrayList<>();
         for (Operation operation : operations) {
             if (operation.callNs() < end) {
-                known.add(operation.returnNs() <= end ? operation : PartHistory.withoutResult(operation));
+                known.add(
+                        operation.returnNs() <= end ? operation : PartHistory.withoutResult(operation, specification));
             }
         }
         return with(known);
@@ -56,18 +61,36 @@ record Window<S>(
 
     /** Whether the search proves that no order exists. It takes the same number of steps in every run. */
     boolean isViolation() {
-        HistoryBuilder builder = new HistoryBuilder();
-        for (Operation operation : operations) {
-            builder.add(operation.client(), operation.callNs(), operation.returnNs(), operation.shape());
-        }
-        var history = builder.build(HistorySource.of("window", "window"));
-        long steps = STEPS_MIN + STEPS_PER_OPERATION * operations.size();
+        History history = asHistory();
         for (S start : starts) {
-            if (ParallelCheck.verdict(history, from(start), steps, time) != Verdict.VIOLATION) {
+            if (ParallelCheck.verdict(history, from(start), stepsMax(), time) != Verdict.VIOLATION) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Returns an order of the operations from the first of the states, if the search finds one. */
+    Optional<List<Operation>> findOrder() {
+        CheckResult<S> result = ParallelCheck.check(asHistory(), from(starts.get(0)), stepsMax(), time);
+        return result.isValid()
+                ? Optional.of(result.parts().stream()
+                        .flatMapToInt(part -> IntStream.of(((PartVerdict.Linearizable) part).order()))
+                        .mapToObj(operations::get)
+                        .toList())
+                : Optional.empty();
+    }
+
+    private History asHistory() {
+        HistoryBuilder builder = new HistoryBuilder();
+        for (Operation operation : operations) {
+            builder.add(operation.client(), operation.callNs(), operation.returnNs(), operation.shape());
+        }
+        return builder.build(HistorySource.of("window", "window"));
+    }
+
+    private long stepsMax() {
+        return STEPS_MIN + STEPS_PER_OPERATION * operations.size();
     }
 
     /** Whether a search of all orders, without any reduction, confirms the violation. False if there are too many. */

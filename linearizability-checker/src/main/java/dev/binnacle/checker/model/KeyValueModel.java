@@ -4,6 +4,8 @@ import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /** A string for each key, with {@code get}, {@code put} and {@code append}. An absent key reads as the empty string. */
@@ -65,6 +67,10 @@ public record KeyValueModel(String initial) implements Specification<String> {
     }
 
     static String text(Object value) {
-        return value == Nil.NIL ? "" : value.toString();
+        if (value instanceof byte[] || value instanceof ByteBuffer) { // one character for each byte
+            ByteBuffer bytes = (ByteBuffer) Values.canonical(value);
+            return StandardCharsets.ISO_8859_1.decode(bytes.duplicate()).toString();
+        }
+        return value == Nil.NIL ? "" : value.getClass().isArray() ? Shape.text(value) : value.toString();
     }
 }

@@ -29,7 +29,8 @@ public interface Specification<S> {
 
     /**
      * The part of the object that this operation accesses, by default its key. Operations on different parts are
-     * independent, so each part is checked separately (Horn and Kroening, P-compositionality).
+     * independent, so each part is checked separately (Horn and Kroening, P-compositionality). If a model of your own
+     * does not override this method, all keys share one state if its actions use the key or an operation has none.
      */
     default Object part(Shape shape) {
         return Values.canonical(shape.key());

@@ -17,7 +17,7 @@ public final class Specifications {
                 new CasRegister("register", initial),
                 new CasRegister(initial),
                 new VersionedRegister(),
-                new KeyValueModel(initial == Nil.NIL ? "" : initial.toString()),
+                new KeyValueModel(KeyValueModel.text(initial)),
                 new MultiRegister(initial),
                 new ListAppend(),
                 new SetModel(),

@@ -3,14 +3,18 @@ package dev.binnacle.checker.model;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Shape;
 import dev.binnacle.history.input.Numbers;
+import java.lang.reflect.Array;
 import java.math.BigInteger;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Compares values as databases do: a number is the same whatever its type. The readers create only {@code Long};
@@ -19,7 +23,7 @@ import java.util.Set;
 public final class Values {
     private Values() {}
 
-    /** Returns the value with all whole numbers as {@code Long}, in collections too. */
+    /** Returns the value with all whole numbers as {@code Long}, bytes as a buffer, and other arrays as lists. */
     public static Object canonical(Object value) {
         if (value instanceof Long || value instanceof String || value == Nil.NIL || value instanceof Boolean) {
             return value;
@@ -32,6 +36,14 @@ public final class Values {
         }
         if (value instanceof BigInteger number) {
             return Numbers.of(number);
+        }
+        if (value instanceof byte[] bytes) {
+            return ByteBuffer.wrap(bytes);
+        }
+        if (value.getClass().isArray()) {
+            return IntStream.range(0, Array.getLength(value))
+                    .mapToObj(index -> canonical(Objects.requireNonNullElse(Array.get(value, index), Nil.NIL)))
+                    .toList();
         }
         if (value instanceof Map<?, ?> map) {
             Map<Object, Object> canonical = new HashMap<>();

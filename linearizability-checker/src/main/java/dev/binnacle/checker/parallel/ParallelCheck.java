@@ -60,12 +60,16 @@ public final class ParallelCheck<S> {
      * @throws Budget.ExhaustedException if the deadline has passed already
      */
     public static <S> Verdict verdict(History history, Specification<S> specification, long stepsMax, Budget time) {
+        return check(history, specification, stepsMax, time).verdict();
+    }
+
+    /** Like {@link #verdict(History, Specification, long, Budget)}, with the orders that were found. */
+    public static <S> CheckResult<S> check(
+            History history, Specification<S> specification, long stepsMax, Budget time) {
         time.requireTimeNow();
         CheckOptions options = CheckOptions.defaults();
         Budget budget = time.withSteps(stepsMax, options.frontierBytesMax());
-        return new ParallelCheck<>(history, specification, options, budget)
-                .run()
-                .verdict();
+        return new ParallelCheck<>(history, specification, options, budget).run();
     }
 
     private CheckResult<S> run() {

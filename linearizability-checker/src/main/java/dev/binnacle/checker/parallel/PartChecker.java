@@ -4,6 +4,7 @@ import dev.binnacle.checker.compiled.CompiledPart;
 import dev.binnacle.checker.configuration.Linearization;
 import dev.binnacle.checker.configuration.SearchPath;
 import dev.binnacle.checker.fastpath.RandomizedBacktracking;
+import dev.binnacle.checker.fastpath.SetCheck;
 import dev.binnacle.checker.fastpath.ZoneChecker;
 import dev.binnacle.checker.search.Budget;
 import dev.binnacle.checker.search.PartVerdict;
@@ -30,6 +31,12 @@ final class PartChecker {
     }
 
     PartVerdict check(int partIndex, Budget budget) {
+        Optional<PartVerdict> ofSet =
+                reductions.greedyPass ? SetCheck.check(split, partIndex, budget) : Optional.empty();
+        if (ofSet.isPresent()) {
+            progress.advance(split.eventCount(partIndex));
+            return ofSet.get();
+        }
         if (reductions.randomizedBacktracking) {
             Optional<int[]> order = backtracking().witness(partIndex, budget);
             if (order.isPresent()) {

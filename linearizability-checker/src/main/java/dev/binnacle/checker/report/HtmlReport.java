@@ -1,6 +1,7 @@
 package dev.binnacle.checker.report;
 
 import dev.binnacle.checker.explain.Attempt;
+import dev.binnacle.history.HistorySource;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,6 +11,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.StringJoiner;
 
 /**
  * Writes a report as one self-contained page with the explanation and a lane for each client. The page opens from a
@@ -60,7 +62,7 @@ public final class HtmlReport {
                 + JsonStrings.quote(DurationFormat.format(header.checkNs())));
         out.write(",\"operations\":" + timeline.size() + ",\"unit\":" + JsonStrings.quote(axis.unitName()));
         // As text, because the nanoseconds since 1970 exceed the exact integers of JavaScript.
-        out.write(",\"start\":\"" + (timeline.size() == 0 ? 0 : axis.position(0, false)) + "\"");
+        out.write(",\"start\":\"" + axis.start() + "\",\"faults\":" + faults(axis));
         out.write(",\"lanes\":" + JsonStrings.quoteAll(lanes.names()) + ",\"sentences\":"
                 + JsonStrings.quoteAll(report.sentences()));
         out.write(",\"core\":" + core.operations() + ",\"failing\":" + core.failing() + ",\"blamed\":" + core.blamed()
@@ -93,12 +95,22 @@ public final class HtmlReport {
         out.write("]}");
     }
 
+    private static String faults(PageAxis axis) {
+        long start = axis.start();
+        StringJoiner faults = new StringJoiner(",", "[", "]");
+        for (HistorySource.Fault fault : axis.faults()) {
+            faults.add("[" + JsonStrings.quote(fault.text()) + "," + (fault.startNs() - start) + ","
+                    + (fault.endNs() - start) + "]");
+        }
+        return faults.toString();
+    }
+
     private static void writeColumns(Writer out, Timeline timeline, LaneAssignment lanes, int[] positions)
             throws IOException {
         VarintWriter bytes = new VarintWriter();
         Base64.Encoder encoder = Base64.getEncoder();
         PageAxis axis = new PageAxis(timeline);
-        long previousCall = timeline.size() == 0 ? 0 : axis.position(0, false);
+        long previousCall = axis.start();
         for (int operation = 0; operation < timeline.size(); operation++) {
             long call = Math.max(previousCall, axis.position(operation, false));
             boolean hasReturned = timeline.returnNs(operation) != Long.MAX_VALUE;

@@ -15,6 +15,9 @@ import java.util.TreeSet;
 final class LaneAssignment {
     private static final int UNSHARED_LANES_MAX = 200;
 
+    /** A name says more than a number, such as the node that the client calls. The page hides lanes that are empty. */
+    private static final int NAMED_LANES_MAX = 10_000;
+
     private final int[] lanes;
     private final List<String> names;
 
@@ -28,7 +31,8 @@ final class LaneAssignment {
         for (int operation = 0; operation < timeline.size(); operation++) {
             clients.add(timeline.client(operation));
         }
-        return clients.size() <= UNSHARED_LANES_MAX
+        boolean hasNames = timeline.size() > 0 && !clientName(timeline, 0).equals("client " + timeline.client(0));
+        return clients.size() <= (hasNames ? NAMED_LANES_MAX : UNSHARED_LANES_MAX)
                 ? onePerClient(timeline, new ArrayList<>(clients))
                 : shared(timeline);
     }

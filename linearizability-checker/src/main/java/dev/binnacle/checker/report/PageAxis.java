@@ -1,6 +1,8 @@
 package dev.binnacle.checker.report;
 
 import dev.binnacle.checker.explain.EventPlace;
+import dev.binnacle.history.HistorySource;
+import java.util.List;
 
 /** The horizontal positions of a page, in the unit in which the explanation names events. */
 final class PageAxis {
@@ -9,9 +11,24 @@ final class PageAxis {
 
     PageAxis(Timeline timeline) {
         this.timeline = timeline;
-        this.unit = timeline instanceof HistoryTimeline recorded
+        this.unit = timeline instanceof HistoryTimeline recorded && faults().isEmpty()
                 ? EventPlace.Unit.of(recorded.history())
                 : EventPlace.Unit.TIME;
+    }
+
+    List<HistorySource.Fault> faults() {
+        return timeline instanceof HistoryTimeline recorded
+                ? recorded.history().source().notes().faults()
+                : List.of();
+    }
+
+    /** The position of the first call or fault. */
+    long start() {
+        long start = timeline.size() == 0 ? 0 : position(0, false);
+        for (HistorySource.Fault fault : faults()) {
+            start = Math.min(start, fault.startNs());
+        }
+        return start;
     }
 
     /** Returns {@code line}, {@code index}, {@code ns}, or an empty string for times without a unit. */

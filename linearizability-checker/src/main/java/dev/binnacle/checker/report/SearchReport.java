@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds the report on a history that was searched. */
 public final class SearchReport {
+    private static final int STATE_LENGTH_MAX = 1_000;
+
     private SearchReport() {}
 
     /** A violation is explained only when the explanation is asked for. */
@@ -142,6 +144,7 @@ public final class SearchReport {
                     .map(action -> action.apply(current))
                     .orElseThrow(() -> new AssertionError("a verified order replays"));
             String after = specification.describe(state);
+            after = after.length() > STATE_LENGTH_MAX ? after.substring(0, STATE_LENGTH_MAX) + " ..." : after;
             states[operation] = new String[] {before, after};
             before = after;
         }

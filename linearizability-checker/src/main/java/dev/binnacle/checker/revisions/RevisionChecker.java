@@ -41,7 +41,11 @@ public final class RevisionChecker {
 
     static RevisionCheckResult check(History history, Budget budget) {
         try {
-            return check(new EtcdOperations(history, budget));
+            RevisionCheckResult result = check(new EtcdOperations(history, budget));
+            List<String> doubts = history.source().notes().doubts();
+            return doubts.isEmpty() || result.finding.verdict() != Verdict.LINEARIZABLE
+                    ? result
+                    : new RevisionCheckResult(EtcdFinding.undecided(doubts.get(0) + "."), new int[0], result.revisions);
         } catch (Budget.ExhaustedException e) {
             return new RevisionCheckResult(
                     EtcdFinding.undecided("out of time. More time (--time-limit) may decide it."), new int[0], 0);

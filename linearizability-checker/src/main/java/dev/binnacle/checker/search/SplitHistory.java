@@ -51,6 +51,11 @@ public final class SplitHistory<S> {
         return new SplitHistory<>(history, specification);
     }
 
+    /** The state with which each part starts. */
+    public S initial() {
+        return specification.initial();
+    }
+
     public CompiledHistory<S> compiledHistory() {
         return compiledHistory;
     }

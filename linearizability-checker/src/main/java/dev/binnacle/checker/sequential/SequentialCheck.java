@@ -5,8 +5,8 @@ import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.cycles.ConsistencyModel;
 import dev.binnacle.checker.cycles.TransactionChecker;
 import dev.binnacle.checker.explain.EventPlace;
-import dev.binnacle.checker.model.CasRegister;
 import dev.binnacle.checker.model.Guarded;
+import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.parallel.ParallelCheck;
 import dev.binnacle.checker.report.HistoryTimeline;
 import dev.binnacle.checker.report.Report;
@@ -32,6 +32,9 @@ import java.util.stream.IntStream;
  * for which this is strong session serializability; {@link SequentialSearch} decides what transactions cannot express.
  */
 public final class SequentialCheck {
+    static final String PASS =
+            "One order of the operations on all keys keeps the order of each client and explains every result.";
+
     /** With more reads of repeated values, the search is likelier to decide than trying their writers. */
     private static final int AMBIGUOUS_READS_FEW = 8;
 
@@ -45,15 +48,16 @@ public final class SequentialCheck {
     private static final long STEPS_PER_OPERATION = 20;
 
     private final History history; // without the operations that have neither an effect nor information
-    private final CasRegister model;
+    private final Specification<Object> model;
     private long workLeft = WORK_MAX;
 
-    private SequentialCheck(History history, CasRegister model) {
+    private SequentialCheck(History history, Specification<Object> model) {
         this.history = history;
         this.model = model;
     }
 
-    public static Report report(History recorded, CasRegister model, CheckOptions options) {
+    /** @param model has only {@link Guarded} actions */
+    public static Report report(History recorded, Specification<Object> model, CheckOptions options) {
         long startNs = System.nanoTime();
         Budget budget = Budget.of(options.timeLimitNs(), options.frontierBytesMax());
         int[] kept = withAction(recorded, model);
@@ -76,7 +80,7 @@ public final class SequentialCheck {
                     Report.Witness.none());
         }
         String sentence = verdict == Verdict.LINEARIZABLE
-                ? "One order of the operations on all keys keeps the order of each client and explains every result."
+                ? PASS
                 : "Undecided: out of time. More time (--time-limit) may decide it; writing each value once"
                         + " makes it easier.";
         return new Report(
@@ -84,7 +88,7 @@ public final class SequentialCheck {
     }
 
     /** Whether a short search finds an order. If not, the history may still be sequentially consistent. */
-    public static boolean hasObviousOrder(History recorded, CasRegister model, Budget time) {
+    public static boolean hasObviousOrder(History recorded, Specification<Object> model, Budget time) {
         long steps = QUICK_STEPS_MIN + STEPS_PER_OPERATION * recorded.size();
         return (!recorded.hasOverlappingCallsOfOneClient()
                         && ParallelCheck.verdict(recorded, model, steps, time) == Verdict.LINEARIZABLE)
@@ -93,7 +97,7 @@ public final class SequentialCheck {
                         == Verdict.LINEARIZABLE;
     }
 
-    private static int[] withAction(History recorded, CasRegister model) {
+    private static int[] withAction(History recorded, Specification<Object> model) {
         return IntStream.range(0, recorded.size())
                 .filter(operation -> model.action(recorded.shape(operation)).isPresent())
                 .toArray();
@@ -112,12 +116,12 @@ public final class SequentialCheck {
             boolean isUnknown = shape.outcome() == Outcome.UNKNOWN;
             List<Object> steps = new ArrayList<>(2);
             if (rule.when() == Guarded.When.ONLY_IN && !isUnknown) {
-                steps.add(List.of("r", shape.key(), Objects.requireNonNull(rule.state())));
+                steps.add(List.of("r", model.part(shape), Objects.requireNonNull(rule.state())));
             } else {
                 isExact &= rule.when() == Guarded.When.ALWAYS; // without its condition, only a violation is certain
             }
             if (rule.next() != null) {
-                steps.add(List.of("w", shape.key(), rule.next()));
+                steps.add(List.of("w", model.part(shape), rule.next()));
             }
             transactions[operation] =
                     new Shape("txn", Nil.NIL, steps, Nil.NIL, isUnknown ? Outcome.UNKNOWN : Outcome.OK);
@@ -205,7 +209,8 @@ public final class SequentialCheck {
     private List<String> describe(List<Integer> core) {
         List<String> sentences = new ArrayList<>();
         sentences.add("No order of these operations keeps the order of each client and explains their results:");
-        for (int operation : core.subList(0, Math.min(LISTED_MAX, core.size()))) {
+        // The earlier ones of a long core only lead to the states that the later ones need.
+        for (int operation : core.subList(Math.max(0, core.size() - LISTED_MAX), core.size())) {
             sentences.add("  " + history.clientName(operation) + ": "
                     + history.shape(operation).describe() + " (" + EventPlace.interval(history, operation, false)
                     + ")");

@@ -1,8 +1,8 @@
 package dev.binnacle.checker.sequential;
 
 import dev.binnacle.checker.Verdict;
-import dev.binnacle.checker.model.CasRegister;
 import dev.binnacle.checker.model.Guarded;
+import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.search.Budget;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Outcome;
@@ -60,7 +60,7 @@ final class SequentialSearch {
     }
 
     /** @param history has only operations with an action */
-    SequentialSearch(History history, CasRegister model) {
+    SequentialSearch(History history, Specification<Object> model) {
         int size = history.size();
         this.history = history;
         this.register = new int[size];

@@ -102,7 +102,7 @@ public record Signature(String name, String title, List<Entry> functions) {
     }
 
     /** Returns phrases for the arguments and results that the model does not use, in a history that fits. */
-    public List<String> describeUnused(History history) {
+    public List<String> describeUnused(History history, boolean includesResults) {
         int[] counts = new int[history.shapes().size()];
         for (int operation = 0; operation < history.size(); operation++) {
             counts[history.shapeIndex(operation)]++;
@@ -113,7 +113,7 @@ public record Signature(String name, String title, List<Entry> functions) {
             if (counts[index] > 0 && hasUnusedArgument(shape)) {
                 unused.merge("the argument of '" + shape.function(), counts[index], Integer::sum);
             }
-            if (counts[index] > 0 && hasUnusedResult(shape)) {
+            if (counts[index] > 0 && includesResults && hasUnusedResult(shape)) {
                 unused.merge("the result of '" + shape.function(), counts[index], Integer::sum);
             }
         }
@@ -125,7 +125,7 @@ public record Signature(String name, String title, List<Entry> functions) {
         return phrases;
     }
 
-    private boolean hasUnusedArgument(Shape shape) {
+    public boolean hasUnusedArgument(Shape shape) {
         Entry function = entry(shape);
         return function != null
                 && function.argument == ValueShape.UNUSED
@@ -133,7 +133,7 @@ public record Signature(String name, String title, List<Entry> functions) {
                 && function.result == ValueShape.ACKNOWLEDGEMENT;
     }
 
-    private boolean hasUnusedResult(Shape shape) {
+    public boolean hasUnusedResult(Shape shape) {
         Entry function = entry(shape);
         return function != null
                 && !ValueShape.isAcknowledged(shape)
@@ -165,7 +165,7 @@ public record Signature(String name, String title, List<Entry> functions) {
                 .toList();
     }
 
-    static String shorten(String text) {
+    public static String shorten(String text) {
         return shorten(text, TEXT_LENGTH_MAX);
     }
 

@@ -1,5 +1,6 @@
 package dev.binnacle.checker.workload;
 
+import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.model.Values;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
@@ -18,8 +19,8 @@ import java.util.Set;
 
 /**
  * Elements are added and all are read, again and again. An element is lost if the last read misses it although it was
- * known before: its {@code add} or a read that shows it had returned. A read may be late; the model {@code set} forbids
- * that too. No read may show an element twice.
+ * known before: its {@code add} or a read that shows it had returned. A read may be late unless it is marked as final;
+ * the model {@code set} forbids every late read. No read may show an element twice.
  */
 final class SetFullCheck {
 
@@ -51,9 +52,19 @@ final class SetFullCheck {
                 }
             }
         }
-        return lastRead < 0 || (adds.isEmpty() && knownAt.isEmpty())
-                ? Optional.empty()
-                : Optional.of(judge(history, positions, adds, knownAt, lastRead, reads));
+        if (lastRead < 0 || (adds.isEmpty() && knownAt.isEmpty())) {
+            return Optional.empty();
+        }
+        WorkloadResult result = judge(history, positions, adds, knownAt, lastRead, reads);
+        for (int read : operations) {
+            if (result.verdict() == Verdict.LINEARIZABLE
+                    && history.isFinal(read)
+                    && Workload.isOk(history, read, "read")) {
+                WorkloadResult ofFinal = judge(history, positions, adds, knownAt, read, reads);
+                result = ofFinal.verdict() == Verdict.LINEARIZABLE ? result : ofFinal;
+            }
+        }
+        return Optional.of(result);
     }
 
     private static WorkloadResult duplicates(History history, int read, List<?> elements) {
@@ -111,7 +122,8 @@ final class SetFullCheck {
         }
         List<String> sentences = new ArrayList<>();
         if (!lost.isEmpty()) {
-            sentences.add("The last read, by " + Workload.subject(history, lastRead)
+            sentences.add((history.isFinal(lastRead) ? "A final read, by " : "The last read, by ")
+                    + Workload.subject(history, lastRead)
                     + ", misses elements that were known before its call, " + lost.size() + " in all: " + some(lost)
                     + ".");
         }

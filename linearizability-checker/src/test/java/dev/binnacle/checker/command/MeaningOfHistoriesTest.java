@@ -107,8 +107,18 @@ class MeaningOfHistoriesTest {
                 LATE_COUNTER + "0 | --model eventual-counter | 0 | Not judged: 2 reads not marked as final.",
                 LATE_COUNTER
                         + "0 :final? true | --model eventual-counter | 1 | returned 0, but the additions acknowledged",
-                "0 write 1; 1 read nil -> 1; 1 read nil | | 0 | Not judged: 1 read of nil",
-                "0 increment nil -> 7; 1 read nil -> 1 | | 0 | Not judged: the result of 'increment' in 1 operation",
+                "0 write 1; 1 read nil -> 1; 1 read nil | | 1 | missed 'write 1'",
+                "0 increment nil -> 7; 1 read nil -> 1 | | 2 | passes only without the results of writes",
+                "0 increment nil -> 1; 0 increment nil -> 1; 1 read nil -> 2 | | 2 | such as 'increment -> 1'",
+                "0 increment nil -> 1; 0 increment nil -> 2; 1 read nil -> 2 | | 0 | LINEARIZABLE",
+                "0 increment nil -> 0; 0 increment nil -> 1; 1 read nil -> 2 | | 0 | LINEARIZABLE",
+                "0 add 1 -> true; 0 add 1 -> false; 1 read nil -> #{1} | | 0 | LINEARIZABLE",
+                "0 add 1 -> false; 1 read nil -> #{1} | | 2 | whether a set has changed",
+                "0 lock :a; 0 unlock :a; 1 lock :b | | 0 | Not judged: the argument of 'lock'",
+                "0 acquire nil -> 7; 0 release nil | | 0 | Not judged: the result of 'acquire'",
+                "0 increment nil -> :done; 1 read nil -> 1 | | 0 | LINEARIZABLE",
+                "0 lock :a; 1 unlock :b | | 2 | name neither an object nor its owner",
+                "0 add 1; 1 read nil -> #{} :final? true; 2 read nil -> #{1} :final? true | --model set-full | 1 | A final read",
                 "0 write 1; 0 write 2; 1 read nil -> 1 | --consistency sequential | 0 | VALID",
                 "0 write 1; 0 write 2; 1 read nil -> 2; 1 read nil -> 1 | --consistency sequential | 1 | read -> 1 (lines 7 and 8)",
                 "0 txn [[:w 1 1]]; 1 txn [[:r 1 1] [:w 2 1]]; 2 txn [[:r 2 1] [:r 1 nil]] | --consistency causal | 1 | causality-violation",
@@ -142,8 +152,8 @@ class MeaningOfHistoriesTest {
                 "'f':'put','Key':'a','call':1,'return':2 | 3 | history:2: the put has no",
                 "'f':'txn','success':[{'f':'put','key':'a'}],'results':[{}] | 3 | history:2: the txn has no \"succeeded\"",
                 "'f':'txn','success':[{'f':'put','key':'a'}],'succeeded':true | 3 | history:2: the txn has no \"results\"",
-                "'f':'put','key':'a','call':1 | 0 | Not judged: the real time of 1 operation without a time",
-                "'f':'txn','success':[{'f':'put','key':'a','ttl':5}],'succeeded':true,'results':[{}] | 0 | does not define: ttl",
+                "'f':'put','key':'a','call':1 | 2 | line 2 has no \"return\"",
+                "'call':1,'return':2,'f':'txn','success':[{'f':'put','key':'a','value':'','ttl':5}],'succeeded':true,'results':[{}] | 0 | does not define: ttl",
                 "'f':'watch','key':'a','responses':[{'revision':1,'events':[{'type':'put','kv':{'key':'a'}}]}] | 2 | has no revision"
             })
     void a_request_to_etcd_that_lacks_a_field_is_not_blamed(String fields, int code, String text) throws IOException {
@@ -179,8 +189,8 @@ class MeaningOfHistoriesTest {
                 .map(directory::resolve)
                 .toList();
 
-        check("0 write 1; 1 read nil -> 1; 1 read nil", "--report %s --json %s --junit %s".formatted(files.toArray()));
+        check("0 lock :a; 0 unlock :a", "--report %s --json %s --junit %s".formatted(files.toArray()));
 
-        assertThat(files).allSatisfy(file -> assertThat(file).content().contains("Not judged: 1 read of nil"));
+        assertThat(files).allSatisfy(file -> assertThat(file).content().contains("Not judged: the argument of"));
     }
 }

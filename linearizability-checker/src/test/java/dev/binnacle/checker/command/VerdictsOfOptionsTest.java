@@ -129,9 +129,7 @@ class VerdictsOfOptionsTest {
                 "0 txn [[:remove :x 1] [:r :x nil]] | --threads 1 | no micro-operation 'remove' on registers",
                 "0 txn [[:w :x 1] [:r :x [1]]] | --model list-append | no micro-operation 'w' on lists",
                 "0 add 1; 1 contains 1 -> :yes | --threads 1 | 'contains 1' returns true or false",
-                "0 write 1; 1 read [:a nil] -> [:a 1] | --threads 1 | 'write 1' has no key",
-                "0 write 1; 1 read nil | --threads 1 | '1 read of nil was ignored, because nil matches"
-                        + " every value in Jepsen''s formats. With --count-nil-reads'"
+                "0 write 1; 1 read [:a nil] -> [:a 1] | --threads 1 | 'write 1' has no key"
             })
     void what_cannot_apply_is_an_error_that_names_it(String operations, String options, String message)
             throws IOException {
@@ -157,7 +155,11 @@ class VerdictsOfOptionsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "0 write 1; 1 read nil | --count-nil-reads | 1",
+                "0 write 1; 1 read 1; 1 read nil | --threads 1 | 1",
+                "1 read nil; 0 write 1; 1 read 1 | --initial 0 | 0",
+                "1 read nil; 0 write 1; 1 read 1 | --initial 0 --count-nil-reads | 1",
+                "0 write 0; 1 read nil | --initial 0 | 1",
+                "0 write [nil 3] -> [1 3]; 1 read [nil nil] | --model versioned-register | 1",
                 "0 read-init nil -> 0; 0 write 1; 0 read 1 | --consistency causal | 0",
                 "0 write 1; 0 cas [1 2]; 1 read 1 | --consistency causal | 0",
                 "0 write 1; 0 cas [1 2]; 0 cas [1 3] | --consistency causal | 1",

@@ -245,6 +245,11 @@ class ChangedFieldProperties {
             outcomes.merge("refused", 1, Integer::sum);
             return;
         }
+        if (report.verdict() == Verdict.UNDECIDED
+                && report.sentences().get(0).matches(".*(the history passes|has no key|a time is missing).*")) {
+            outcomes.merge("refused", 1, Integer::sum); // the change has left something that cannot be judged
+            return;
+        }
         outcomes.merge(report.verdict().name(), 1, Integer::sum);
         assertThat(Optional.of(report.verdict()))
                 .as("%s%n%s", description, report.text())

@@ -40,11 +40,6 @@ enum FileFormat {
         return this == INTERVALS || this == EVENTS || (this == FIRST_LOG && function.equals("cas"));
     }
 
-    /** Whether a read of nil matches every value of a register, unless the check is told otherwise. */
-    boolean ignoresNil(List<Call> calls) {
-        return !hasRefusal("cas") && (this != PORCUPINE || calls.get(0).key() == null);
-    }
-
     byte[] write(List<Call> calls) {
         return writeRecords(records(calls));
     }

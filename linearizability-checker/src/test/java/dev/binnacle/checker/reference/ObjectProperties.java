@@ -55,16 +55,9 @@ class ObjectProperties {
             options = options.withInitial(1L);
         }
         List<Call> calls = generate(random, model, initial, format);
-        List<Call> judged = calls;
-        if (random.nextBoolean()) {
-            options = options.withReadsOfNilCounted();
-        } else if (model.endsWith("register") && format.ignoresNil(calls)) {
-            judged = calls.stream()
-                    .filter(call -> !call.f().equals("read") || call.result() != null)
-                    .toList();
-        }
+        options = initial == null ? options : options.withReadsOfNilCounted();
         agreement.expect(
-                LinearizabilityReference.isLinearizable(model, initial, judged),
+                LinearizabilityReference.isLinearizable(model, initial, calls),
                 withEmptyAsNil(random, calls),
                 format,
                 options);
