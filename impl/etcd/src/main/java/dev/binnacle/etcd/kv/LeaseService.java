@@ -53,6 +53,9 @@ public final class LeaseService {
     /** The objects for one lease or key while a list is built. */
     private static final long LISTED_BYTES = 64;
 
+    /** Up to this size, a lease's keys take less time on the event loop than their way to the pool and back. */
+    private static final long SHORT_LIST_BYTES = 128 << 10;
+
     /** No lease has this id, so its renewal only asks whether the leader accepts a login. */
     private static final long NO_LEASE = 0;
 
@@ -192,25 +195,53 @@ public final class LeaseService {
         long leaseId = request.getID();
         Consumer<LeaseTimes> next = times -> onTimes(leaseId, times, call);
         if (request.getKeys()) {
-            LongSupplier size = () -> keysOf(leaseId, member.view()).stream()
-                    .mapToLong(key -> LISTED_BYTES + key.length)
-                    .sum();
-            list(call, size, callback -> member.leases().leaseTimeToLive(leaseId, true, callback), next);
+            askWithKeys(leaseId, call, next);
         } else {
             member.leases().leaseTimeToLive(leaseId, false, call.onResult(next::accept));
         }
+    }
+
+    private void askWithKeys(long leaseId, UnaryCall<?> call, Consumer<LeaseTimes> next) {
+        Consumer<ResponseCallback<LeaseTimes>> ask = callback -> member.leases().leaseTimeToLive(leaseId, true, callback);
+        List<byte[]> keys = keysOf(leaseId, member.view());
+        if (!isShort(keys) || !call.tryReserve(listedBytes(keys))) {
+            list(call, () -> listedBytes(keysOf(leaseId, member.view())), ask, next);
+            return;
+        }
+        ask.accept(call.onResult(times -> {
+            if (isShort(times.keys())) {
+                next.accept(times);
+            } else {
+                readExecutor.runInPool(call, () -> next.accept(times));
+            }
+        }));
+    }
+
+    private static boolean isShort(List<byte[]> keys) {
+        return keys.size() <= SHORT_LIST_BYTES / LISTED_BYTES && listedBytes(keys) <= SHORT_LIST_BYTES;
+    }
+
+    private static long listedBytes(List<byte[]> keys) {
+        long sizeBytes = 0;
+        for (byte[] key : keys) {
+            sizeBytes += LISTED_BYTES + key.length;
+        }
+        return sizeBytes;
     }
 
     /** The keys come from the leader. They are judged in a state that has the same keys, or in a later one. */
     private void onTimes(long leaseId, LeaseTimes times, UnaryCall<LeaseTimeToLiveResponse> call) {
         View own = member.view();
         List<byte[]> keys = times.keys();
-        if (keys.isEmpty()
-                || Arrays.deepEquals(keys.toArray(), keysOf(leaseId, own).toArray())) {
+        if (keys.isEmpty() || areEqual(keys, keysOf(leaseId, own))) {
             sendTimes(leaseId, times, own, call);
         } else {
             member.linearizableView(inPool(call, view -> sendTimes(leaseId, times, view, call)));
         }
+    }
+
+    private static boolean areEqual(List<byte[]> keys, List<byte[]> others) {
+        return keys.size() == others.size() && Arrays.deepEquals(keys.toArray(), others.toArray());
     }
 
     private void sendTimes(long leaseId, LeaseTimes times, View view, UnaryCall<LeaseTimeToLiveResponse> call) {

@@ -11,21 +11,21 @@ import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.StoreConfig;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The memory for responses holds one list of the 1,000 leases, or of the 1,000 keys of the first lease. */
 class LeaseListTest {
-    private final SteppedServer server =
-            new SteppedServer(TestServer.limitsWith(Share.RESPONSES, 100_000), StoreConfig.DEFAULT);
+    private SteppedServer server = serverWith(100_000);
 
-    @BeforeEach
-    void fill() {
+    private static SteppedServer serverWith(long responseBytes) {
+        var server = new SteppedServer(TestServer.limitsWith(Share.RESPONSES, responseBytes), StoreConfig.DEFAULT);
         for (int id = 1; id <= 1_000; id++) {
             server.apply(new Command.LeaseGrant(id, 60));
             server.put("key" + id, "", 1);
         }
+        return server;
     }
 
     private SteppedCall<?, ?> list(boolean listsKeys) {
@@ -52,7 +52,9 @@ class LeaseListTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void no_list_is_created_for_a_client_that_has_gone(boolean listsKeys) {
+    void no_long_list_is_created_for_a_client_that_has_gone(boolean listsKeys) {
+        server = serverWith(1_000_000);
+        server.put("k".repeat(100_000), "", 1);
         server.requests.isPaused = true;
         server.reads.isPaused = true;
         list(listsKeys).cancel();
@@ -60,5 +62,21 @@ class LeaseListTest {
         server.resume(server.reads);
 
         assertThat(server.requests.waitingCount()).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "100000, 0"})
+    void only_a_short_list_of_keys_is_sent_without_the_pool(int keySizeBytes, int responseCount) {
+        server = serverWith(1_000_000);
+        server.reads.isPaused = true;
+        server.requests.isPaused = true;
+        SteppedCall<?, ?> call = list(true);
+        server.put("k".repeat(keySizeBytes), "", 1);
+
+        server.resume(server.requests);
+        assertThat(call.responses()).hasSize(responseCount);
+
+        server.resume(server.reads);
+        assertThat(call.responses()).hasSize(1);
     }
 }
