@@ -91,6 +91,16 @@ public final class KeySpace {
         backend.markApplied(appliedIndex, appliedTerm);
     }
 
+    /**
+     * Sets the first members of a restored cluster, and the log entry that its state counts as. It builds no index, but
+     * it decodes the tables, so that invalid ones fail the restore and not the first start.
+     */
+    public static void bootstrapRestored(StorageBackend backend, List<ClusterMember> members, long index, long term) {
+        var unused = List.of(ReplicatedLeases.load(backend), new Alarms(backend), new AuthStore(backend));
+        new ClusterMembership(backend).bootstrap(members);
+        backend.markApplied(index, term);
+    }
+
     /** Applies the command of log entry {@code index}. Entries must be applied once and in order. */
     public ApplyResult apply(long index, long term, Command command) {
         ResponseBudget budget = new ResponseBudget(responseLimits.sizeBytesMax(), responseLimits.partSizeBytes());
