@@ -202,7 +202,8 @@ public final class LeaseService {
     }
 
     private void askWithKeys(long leaseId, UnaryCall<?> call, Consumer<LeaseTimes> next) {
-        Consumer<ResponseCallback<LeaseTimes>> ask = callback -> member.leases().leaseTimeToLive(leaseId, true, callback);
+        Consumer<ResponseCallback<LeaseTimes>> ask =
+                callback -> member.leases().leaseTimeToLive(leaseId, true, callback);
         List<byte[]> keys = keysOf(leaseId, member.view());
         if (!isShort(keys) || !call.tryReserve(listedBytes(keys))) {
             list(call, () -> listedBytes(keysOf(leaseId, member.view())), ask, next);

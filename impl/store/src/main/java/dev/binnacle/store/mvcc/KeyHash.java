@@ -5,7 +5,6 @@ import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.RecordHead;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Computes etcd's HashKV, which must be identical on all members: a checksum of the stored bytes of all records up to a
@@ -17,15 +16,13 @@ final class KeyHash {
     private static final int PENDING_BYTES = 16 << 10;
 
     private final CRC32C crc = new CRC32C();
-    private final KeyTree<KeyHistory> tree;
     private final long revision;
     private final long compactRevision;
-    private final boolean hasNoLiveKey;
+    private final KeptRecords kept;
     private ByteBuffer pending = ByteBuffer.allocate(PENDING_BYTES);
 
     /** @param tree is asked about a record when that is added */
     KeyHash(KeyTree<KeyHistory> tree, long revision, long compactRevision) {
-        this.tree = tree;
         this.revision = revision;
         this.compactRevision = compactRevision;
         boolean[] hasLiveKey = {false};
@@ -34,19 +31,20 @@ final class KeyHash {
             hasLiveKey[0] = index >= 0 && !history.isDeleteAt(index);
             return !hasLiveKey[0];
         });
-        this.hasNoLiveKey = !hasLiveKey[0];
+        // If no key exists, etcd includes the records that its compaction has kept.
+        this.kept = new KeptRecords(tree, compactRevision, hasLiveKey[0] ? revision : compactRevision);
         byte[] bucket = EtcdRecordCodec.text("key");
         crc.update(bucket, 0, bucket.length);
     }
 
+    /** Which records through the compact revision count. */
+    KeptRecords kept() {
+        return kept;
+    }
+
     void add(long main, int sub, KeyValueSlice record) {
         RecordHead head = RecordHead.of(record);
-        if (main > revision || (main == compactRevision && head.isTombstone())) {
-            return;
-        }
-        // If no key exists, etcd includes the records that its compaction has kept.
-        long keptAt = hasNoLiveKey ? compactRevision : revision;
-        if (main <= compactRevision && !isLiveAt(tree.get(record.key()), keptAt, main, sub)) {
+        if (main > revision || (main <= compactRevision && !kept.contains(main, sub, record.key()))) {
             return;
         }
         int sizeBytesMax = EtcdRecordCodec.REVISION_KEY_BYTES_MAX + EtcdRecordCodec.keyValueSizeBytes(head);
@@ -66,14 +64,5 @@ final class KeyHash {
     int value() {
         addPending();
         return (int) crc.getValue();
-    }
-
-    private static boolean isLiveAt(@Nullable KeyHistory history, long at, long main, int sub) {
-        int index = history == null ? -1 : history.indexAt(at);
-        return history != null
-                && index >= 0
-                && !history.isDeleteAt(index)
-                && history.mainOf(index) == main
-                && history.subOf(index) == sub;
     }
 }

@@ -59,6 +59,11 @@ record KeyReader(
         return scheduled == null ? NEVER_COMPACTED : EtcdRecordCodec.mainRevision(scheduled);
     }
 
+    /** Whether the newest compaction in the backend has still to remove records. */
+    boolean isCompacting() {
+        return !Arrays.equals(backend.get(Table.META, SCHEDULED_COMPACT), backend.get(Table.META, FINISHED_COMPACT));
+    }
+
     /** The error of a range read, or null. */
     @Nullable
     StoreError errorOf(RangeQuery query) {

@@ -176,12 +176,19 @@ record StoreView(
         if (at < compactRevision()) {
             return new HashKv(0, compactRevision(), at, StoreError.COMPACTED);
         }
-        return hashAt(at, compactRevision());
+        return hashAt(at, compactRevision(), compactRevision() > 0 && !keys.isCompacting());
     }
 
-    /** Starts again if a compaction has removed records in the meantime. */
-    private HashKv hashAt(long at, long compacted) {
+    /**
+     * Starts again if a compaction has removed records in the meantime.
+     *
+     * @param expectsIndexedRecords whether the backend probably has no record that the index lacks
+     */
+    private HashKv hashAt(long at, long compacted, boolean expectsIndexedRecords) {
         KeyHash hash = new KeyHash(keys.tree(), at, compacted);
+        if (expectsIndexedRecords) {
+            hash.kept().survey();
+        }
         keys.backend().scanInPlace(0, at, (main, sub, record) -> {
             keys.countRead(record.value().remaining());
             hash.add(main, sub, record);
@@ -191,7 +198,9 @@ record StoreView(
         if (compactedNow > at) {
             return new HashKv(0, compactedNow, at, StoreError.COMPACTED);
         }
-        return compactedNow > compacted ? hashAt(at, compactedNow) : new HashKv(hash.value(), compacted, at, null);
+        return compactedNow > compacted || !hash.kept().wasRight()
+                ? hashAt(at, Math.max(compacted, compactedNow), false)
+                : new HashKv(hash.value(), compacted, at, null);
     }
 
     @Override
