@@ -15,6 +15,7 @@ import dev.binnacle.backup.format.TimelineFolder;
 import dev.binnacle.backup.location.BackupTarget;
 import dev.binnacle.backup.location.BackupUrl;
 import dev.binnacle.backup.read.Catalog;
+import dev.binnacle.backup.read.Liveness;
 import dev.binnacle.cli.Main;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
@@ -146,31 +147,39 @@ class BackupCommandTest {
         assertThat(files("/verified/")).isEqualTo(before);
     }
 
+    @Test
+    void a_backup_that_has_ended_is_verified_only_as_an_archive() {
+        assertThat(run("backup", "verify", "--scratch-dir=" + directory))
+                .as(output)
+                .isEqualTo(1);
+        assertThat(output).contains("ENDED: ", "add --archived").doesNotContain("VERIFIED");
+
+        assertThat(verify()).as(output).isZero();
+    }
+
     @ParameterizedTest
     @CsvSource({
-        "-PT50M, PT10S, 0, VERIFIED",
-        "-PT70M, PT10S, 1, ENDED: no cluster has written",
-        "-P30D, PT3M, 1, ENDED: no cluster has written",
-        "-PT5H, PT6H, 0, VERIFIED",
-        "P30D, PT10S, 1, ENDED"
+        "PT50M, PT10S, false",
+        "PT70M, PT10S, true",
+        "P30D, PT3M, true",
+        "PT5H, PT6H, false",
+        "-P30D, PT10S, true",
+        "-P400D, PT10S, true"
     })
-    void an_idle_backup_is_verified_only_while_its_heartbeat_goes_on(
-            Duration heartbeatFromNow, Duration interval, int exitCode, String verdict) throws IOException {
+    void a_cluster_that_is_idle_for_a_year_keeps_its_backup_alive_with_its_heartbeat(
+            Duration ageOfHeartbeat, Duration interval, boolean hasEnded) throws IOException {
         try (BackupTarget target = BackupUrl.parse(backup().toString()).open()) {
             Catalog catalog =
                     Catalog.read(target, BackupKey.read(directory.resolve("key").toString()));
             TimelineFolder folder = catalog.timelines().get(0);
             Point last = catalog.runsOf(folder).get(0).last();
-            long timeMs = System.currentTimeMillis() + heartbeatFromNow.toMillis();
+            long timeMs = last.timeMs() + Duration.ofDays(365).toMillis();
             folder.writeHeartbeat(new Heartbeat(new Point(last.index(), last.revision(), timeMs), interval.toMillis()));
+
+            assertThat(Liveness.silence(catalog, timeMs + ageOfHeartbeat.toMillis())
+                            .isPresent())
+                    .isEqualTo(hasEnded);
         }
-
-        assertThat(run("backup", "verify", "--scratch-dir=" + directory))
-                .as(output)
-                .isEqualTo(exitCode);
-
-        assertThat(output.lines().reduce("", (before, line) -> line)).startsWith(verdict);
-        assertThat(verify()).as(output).isZero();
     }
 
     @Test
