@@ -143,10 +143,12 @@ groups:
         labels: {severity: warning, finding: certificate-expires}
         annotations: {summary: 'The certificate of --{{ $labels.flag }} on {{ $labels.instance }} expires within 14 days.'}
       - alert: BinnacleBackupIsLate
-        expr: min by (job) (binnacle_backup_age_seconds) > 60 or max by (job) (binnacle_backup_timeline_lost) > 0
+        expr: >-
+          min by (job) (binnacle_backup_age_seconds) > 60 or max by (job) (binnacle_backup_timeline_lost) > 0
+          or max by (job) (binnacle_backup_key_missing) > 0
         for: 5m
         labels: {severity: warning, finding: backup-late}
-        annotations: {summary: 'The continuous backup of {{ $labels.job }} lacks recent changes.'}
+        annotations: {summary: 'The continuous backup of {{ $labels.job }} lacks recent changes, or a member lacks its key.'}
       - alert: BinnacleReleasesDiffer
         expr: >-
           count by (job) (count by (job, release, commit) (binnacle_build_info or binnacle_peer_build_info)) > 1

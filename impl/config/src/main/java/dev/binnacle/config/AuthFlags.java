@@ -82,21 +82,20 @@ final class AuthFlags {
             return Optional.empty();
         }
         if (!parts[0].equals(JWT)) {
-            throw invalidToken(text, "it must be " + SIMPLE + " or start with " + JWT);
+            throw invalidToken("it must be " + SIMPLE + " or start with " + JWT);
         }
         Map<String, String> options = new HashMap<>();
         for (String part : Arrays.asList(parts).subList(1, parts.length)) {
             String[] pair = part.split("=", 2);
             if (pair.length < 2 || !OPTIONS.contains(pair[0]) || options.put(pair[0], pair[1]) != null) {
-                throw invalidToken(
-                        text, "'" + part + "' is not one of " + String.join("=, ", OPTIONS) + "=, each given once");
+                throw invalidToken("its options are " + String.join("=, ", OPTIONS) + "=, each given at most once");
             }
         }
         long ttlNs = GoDuration.parseNs(options.getOrDefault("ttl", "5m"))
                 .filter(ns -> ns > 0)
-                .orElseThrow(() -> invalidToken(text, "ttl must be a duration such as 10m"));
+                .orElseThrow(() -> invalidToken("ttl must be a duration such as 10m"));
         if (!options.containsKey("sign-method")) {
-            throw invalidToken(text, "sign-method is missing, such as sign-method=RS256");
+            throw invalidToken("sign-method is missing, such as sign-method=RS256");
         }
         return Optional.of(new SignedTokens(
                 options.get("sign-method"),
@@ -105,7 +104,7 @@ final class AuthFlags {
                 ttlNs / 1_000_000));
     }
 
-    private static ConfigException invalidToken(String text, String reason) {
-        return ConfigException.invalid("--auth-token \"" + text + "\": " + reason);
+    private static ConfigException invalidToken(String reason) {
+        return ConfigException.invalid("--auth-token: " + reason);
     }
 }

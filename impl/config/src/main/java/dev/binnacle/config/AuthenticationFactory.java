@@ -5,8 +5,8 @@ import dev.binnacle.etcd.token.AuthenticationConfig;
 import dev.binnacle.etcd.token.SigningKey;
 import dev.binnacle.etcd.token.TokenProvider;
 import dev.binnacle.replication.config.StartException;
+import java.io.File;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -27,19 +27,22 @@ public final class AuthenticationFactory {
                     ? signedTokens(auth.signedTokens().get())
                     : TokenProvider.simple(Duration.ofSeconds(auth.tokenTtlSeconds()));
             return new AuthenticationConfig(tokens, auth.bcryptCost(), trustsCertificates);
-        } catch (NoSuchFileException e) {
-            throw new StartException("--auth-token: there is no file " + e.getFile());
         } catch (IOException e) {
             throw StartException.of("--auth-token: ", e);
         }
     }
 
     private static TokenProvider signedTokens(SignedTokens config) throws IOException {
-        SigningKey key = SigningKey.read(config.signMethod(), path(config.publicKey()), path(config.privateKey()));
+        SigningKey key = SigningKey.read(
+                config.signMethod(), path("pub-key", config.publicKey()), path("priv-key", config.privateKey()));
         return TokenProvider.jwt(key, Duration.ofMillis(config.ttlMs()));
     }
 
-    private static Optional<Path> path(String file) {
+    /** A text that names no file may be the key itself, so the message lacks it. */
+    private static Optional<Path> path(String option, String file) throws IOException {
+        if (!file.isEmpty() && !new File(file).exists()) {
+            throw new IOException("there is no file at the path of " + option);
+        }
         return file.isEmpty() ? Optional.empty() : Optional.of(Path.of(file));
     }
 }

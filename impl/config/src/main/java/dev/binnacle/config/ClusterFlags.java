@@ -129,6 +129,7 @@ final class ClusterFlags {
 
     /** Empty if {@code --initial-cluster} is not given. */
     private Map<String, List<URI>> initialMembers() throws ConfigException {
+        values.rejectLogins("initial-cluster");
         Map<String, List<URI>> initial = new HashMap<>();
         for (String each : values.list("initial-cluster")) {
             if (each.isBlank()) {
@@ -146,6 +147,7 @@ final class ClusterFlags {
 
     private Optional<DiscoverySettings> discovery() throws ConfigException {
         String domain = values.text("discovery-srv");
+        values.rejectLogins("discovery-endpoints");
         List<String> endpoints = values.list("discovery-endpoints");
         String token = values.text("discovery-token");
         if (token.isEmpty() != endpoints.isEmpty()) {

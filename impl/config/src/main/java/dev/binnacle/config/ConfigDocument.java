@@ -11,10 +11,12 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
@@ -36,6 +38,7 @@ final class ConfigDocument {
 
     private final Path file;
     private final String text;
+    private final Predicate<String> mayHoldSecret;
     private final Values values = new Values();
 
     /** The text as the parser counts it; filled at the first need. */
@@ -57,12 +60,14 @@ final class ConfigDocument {
         }
     }
 
-    private ConfigDocument(Path file, String text) {
+    private ConfigDocument(Path file, String text, Predicate<String> mayHoldSecret) {
+        this.mayHoldSecret = mayHoldSecret;
         this.file = file;
         this.text = text;
     }
 
-    static ConfigDocument read(Path file) throws ConfigException {
+    /** @param mayHoldSecret tells the lines of which no message may quote a part */
+    static ConfigDocument read(Path file, Predicate<String> mayHoldSecret) throws ConfigException {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(SIZE_BYTES_MAX + 1);
             if (bytes.length > SIZE_BYTES_MAX) {
@@ -72,7 +77,7 @@ final class ConfigDocument {
             try (Reader reader = new UnicodeReader(new ByteArrayInputStream(bytes))) {
                 reader.transferTo(text);
             }
-            return new ConfigDocument(file, text.toString());
+            return new ConfigDocument(file, text.toString(), mayHoldSecret);
         } catch (NoSuchFileException e) {
             throw invalid(file, "there is no such file");
         } catch (CharacterCodingException e) {
@@ -147,10 +152,13 @@ final class ConfigDocument {
 
     private ConfigException notYaml(RuntimeException failure) {
         if (failure instanceof MarkedYAMLException e) {
-            String line = e.getProblemMark() == null
-                    ? ""
-                    : " in line " + (e.getProblemMark().getLine() + 1);
-            return malformed("not YAML: " + e.getProblem() + line);
+            Mark mark = e.getProblemMark();
+            if (mark == null) {
+                return malformed("not YAML: " + e.getProblem());
+            }
+            boolean isSecret = text.lines().skip(mark.getLine()).limit(1).anyMatch(mayHoldSecret);
+            return malformed("not YAML: " + (isSecret ? "a value may need single quotes" : e.getProblem()) + " in line "
+                    + (mark.getLine() + 1));
         }
         return malformed("not YAML: "
                 + String.valueOf(failure.getMessage()).lines().findFirst().orElse("unreadable"));

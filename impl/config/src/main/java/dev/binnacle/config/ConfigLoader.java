@@ -10,7 +10,8 @@ import java.util.TreeSet;
 
 /**
  * Combines flags, environment variables and the config file into a {@link MemberConfig}, with etcd's order of
- * precedence: a config file replaces all flags and variables, and a flag may not contradict its variable.
+ * precedence: a config file replaces the flags and variables, and a flag may not contradict its variable. Unlike in
+ * etcd, a protection counts beside a config file, too.
  */
 public final class ConfigLoader {
     private static final String VARIABLE_PREFIX = "ETCD_";
@@ -37,12 +38,26 @@ public final class ConfigLoader {
         FlagValues values = file.isEmpty()
                 ? new FlagValues(normalized(mergeEnvironment(flags, environment, warnings)), false)
                 : readFile(Path.of(file), flags, environment, warnings);
-        MemberConfig config = MemberConfigBuilder.build(values, warnings);
+        MemberConfig config = MemberConfigBuilder.build(values, commandLine(flags, !file.isEmpty()), warnings);
         if (file.isEmpty()) {
             rejectV2Bootstrap(flags, config);
         }
         warnIfWithoutEffect(values, warnings);
         return new LoadedConfig(config, warnings);
+    }
+
+    /** The command line as everybody may see it. */
+    private static List<String> commandLine(Map<String, String> flags, boolean hasFile) {
+        List<String> words = new ArrayList<>(List.of("binnacle", "server"));
+        for (Flag flag : FlagTable.FLAGS.all()) {
+            String value = flags.get(flag.name());
+            if (value != null) {
+                // An ignored flag was not checked, so even a URL may hold a secret.
+                boolean isUsed = !hasFile || flag.name().equals("config-file");
+                words.add("--" + flag.name() + "=" + (isUsed ? flag.shown(value) : "..."));
+            }
+        }
+        return words;
     }
 
     /** A member with data ignores these flags, as etcd does. One without data would found a cluster of its own. */
@@ -61,23 +76,36 @@ public final class ConfigLoader {
     private static FlagValues readFile(
             Path file, Map<String, String> flags, Map<String, String> environment, List<String> warnings)
             throws ConfigException {
-        boolean hasVariables = FlagTable.FLAGS.all().stream()
-                .map(Flag::environmentVariable)
-                .anyMatch(name -> !name.equals(FILE_VARIABLE)
-                        && !environment.getOrDefault(name, "").isEmpty());
-        if (hasVariables || flags.keySet().stream().anyMatch(name -> !name.equals("config-file"))) {
-            warnings.add("a config file is given: all other flags and variables are ignored");
-        }
-        Map<String, String> values = YamlSource.read(file, warnings);
-        // Ignoring these would leave a new store open to all.
-        for (String name : List.of("root-password", "root-password-file")) {
-            String value = flags.getOrDefault(
-                    name, environment.getOrDefault(FlagTable.FLAGS.get(name).environmentVariable(), ""));
-            if (!value.isEmpty()) {
-                values.putIfAbsent(name, value);
+        Map<String, String> values = normalized(YamlSource.read(file, warnings));
+        List<String> ignored = new ArrayList<>();
+        for (Flag flag : FlagTable.FLAGS.all()) {
+            String ofFlag = flags.getOrDefault(flag.name(), "");
+            String ofVariable = environment.getOrDefault(flag.environmentVariable(), "");
+            if (flag.protects()) {
+                addProtection(values, flag, ofFlag, "--" + flag.name());
+                addProtection(values, flag, ofVariable, flag.environmentVariable());
+            } else if (!flag.name().equals("config-file") && !(ofFlag + ofVariable).isEmpty()) {
+                ignored.add(flag.name());
             }
         }
-        return new FlagValues(normalized(values), true);
+        if (!ignored.isEmpty()) {
+            warnings.add(
+                    "a config file is given, so these flags or variables are ignored: " + String.join(", ", ignored));
+        }
+        return new FlagValues(values, true);
+    }
+
+    /** A default asks for nothing: images and sample files spell out all of them. */
+    private static void addProtection(Map<String, String> values, Flag flag, String value, String source)
+            throws ConfigException {
+        if (value.isEmpty() || flag.isSame(value, flag.defaultValue())) {
+            return;
+        }
+        String other = values.put(flag.name(), value);
+        if (other != null && !flag.isSame(other, value) && !flag.isSame(other, flag.defaultValue())) {
+            throw ConfigException.invalid(source + " contradicts another setting of " + flag.name()
+                    + ", in the config file or on the command line; remove one of the two");
+        }
     }
 
     private static Map<String, String> mergeEnvironment(

@@ -1,5 +1,6 @@
 package dev.binnacle.config;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -13,8 +14,16 @@ import java.util.Map;
  * @param group heading in the help or {@link #NO_EFFECT}; for a {@link Kind#ALIAS} the flag that
  *     it sets, or {@code feature-gates=NAME}
  * @param help description, or the reason why the flag has no effect
+ * @param traits the words after the kind
  */
-record Flag(String name, Kind kind, List<String> choices, String defaultValue, String group, String help) {
+record Flag(
+        String name,
+        Kind kind,
+        List<String> choices,
+        String defaultValue,
+        String group,
+        String help,
+        List<Trait> traits) {
     static final String NO_EFFECT = "no effect";
     private static final String GATE_PREFIX = "feature-gates=";
 
@@ -33,10 +42,22 @@ record Flag(String name, Kind kind, List<String> choices, String defaultValue, S
         ALIAS
     }
 
+    enum Trait {
+        /** Its text holds no secret. */
+        SHOWN,
+        /** It asks for TLS, logins or encryption, so it is never ignored. */
+        PROTECTS
+    }
+
     /** Parses a line of {@code flags.txt}: name | kind | default | group | help. */
     static Flag parse(String line) {
         String[] cells = line.split("\\|", -1);
-        String[] kind = cells[1].trim().split(":", 2);
+        List<String> words = List.of(cells[1].trim().split(" ", -1));
+        String[] kind = words.get(0).split(":", 2);
+        List<Trait> traits = new ArrayList<>();
+        for (String word : words.subList(1, words.size())) {
+            traits.add(Trait.valueOf(word.toUpperCase(Locale.ROOT)));
+        }
         List<String> choices = kind.length == 1 ? List.of() : List.of(kind[1].split(",", -1));
         return new Flag(
                 cells[0].trim(),
@@ -44,7 +65,29 @@ record Flag(String name, Kind kind, List<String> choices, String defaultValue, S
                 choices,
                 cells[2].trim(),
                 cells[3].trim(),
-                cells[4].trim());
+                cells[4].trim(),
+                List.copyOf(traits));
+    }
+
+    /** Whether an output may have its value. Free text is secret, unless the table says otherwise. */
+    boolean isShown() {
+        Flag flag = resolved();
+        boolean isFreeText = flag.kind == Kind.TEXT || flag.kind == Kind.LIST || flag.kind == Kind.ANYTHING;
+        return !isFreeText || flag.traits.contains(Trait.SHOWN);
+    }
+
+    /** What an output may say of this value. */
+    String shown(String value) {
+        return isShown() ? value : "...";
+    }
+
+    /** Whether both values say the same. */
+    boolean isSame(String one, String other) {
+        return kind == Kind.BOOL ? FlagValues.parseBool(one).equals(FlagValues.parseBool(other)) : one.equals(other);
+    }
+
+    boolean protects() {
+        return traits.contains(Trait.PROTECTS);
     }
 
     /** Name of the environment variable that sets this flag. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgGroupSpec;
@@ -100,12 +101,32 @@ public final class FlagOptions {
             return new ConfigException(ConfigException.USAGE, exception.getMessage() + "; see " + help);
         }
         String argument = unmatched.getUnmatched().get(0);
+        Optional<String> secret = argument.startsWith("--") ? Optional.empty() : secretFlagOf(unmatched);
+        if (secret.isPresent()) { // the argument may be a part of its value
+            return new ConfigException(
+                    argument.startsWith("-") ? ConfigException.USAGE : ConfigException.INVALID,
+                    "an argument is not a valid flag; flags are written as --name=value. If the value of --"
+                            + secret.get() + " has spaces, put it in quotes");
+        }
         if (argument.startsWith("-")) {
-            String name = argument.split("=", 2)[0];
+            // What follows the name may be a secret, also after a space or a colon in place of the equals sign.
+            String name = argument.split("=", 2)[0].replaceFirst("(?s)^([-\\w.]+[^-\\w.]).+", "$1...");
             return new ConfigException(
                     ConfigException.USAGE,
                     "flag provided but not defined: " + name + "; see " + help + " for all flags");
         }
         return ConfigException.invalid("'" + argument + "' is not a valid flag; flags are written as --name=value");
+    }
+
+    /** The flag with a secret value that comes last before the first unknown argument, if no other flag follows it. */
+    private static Optional<String> secretFlagOf(UnmatchedArgumentException exception) {
+        List<String> arguments = exception.getCommandLine().getParseResult().expandedArgs();
+        int end = arguments.indexOf(exception.getUnmatched().get(0));
+        return arguments.subList(0, Math.max(0, end)).stream()
+                .filter(argument -> argument.startsWith("-"))
+                .map(argument -> argument.split("=", 2)[0].replaceFirst("^--?", ""))
+                .filter(FlagTable.FLAGS::contains)
+                .reduce((earlier, later) -> later)
+                .filter(name -> !FlagTable.FLAGS.get(name).isShown());
     }
 }

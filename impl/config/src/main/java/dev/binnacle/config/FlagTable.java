@@ -7,7 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** All flags, in the order of the help. They are read from the resource {@code flags.txt}. */
 final class FlagTable {
@@ -44,6 +46,18 @@ final class FlagTable {
 
     boolean contains(String name) {
         return byName.containsKey(name);
+    }
+
+    /** The protection that an unknown name stands for, if it differs only in its capitals and separators. */
+    Optional<Flag> protectionSpelled(String name) {
+        String letters = lettersOf(name);
+        return byName.values().stream()
+                .filter(flag -> flag.protects() && lettersOf(flag.name()).equals(letters))
+                .findAny();
+    }
+
+    private static String lettersOf(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
     }
 
     Flag get(String name) {

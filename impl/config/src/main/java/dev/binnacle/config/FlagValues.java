@@ -14,12 +14,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The values of flags from any source, and the defaults of those that are not set. */
 final class FlagValues {
     private static final Set<String> TCP_SCHEMES = Set.of("http", "https");
     private static final Set<String> UNIX_SCHEMES = Set.of("unix", "unixs");
+    private static final Pattern LOGIN = Pattern.compile("(?i)https?://[^,]*@|:[^,/]*@");
     private static final Map<String, Integer> RADIXES = Map.of("0x", 16, "0o", 8, "0b", 2);
 
     private final Map<String, String> values;
@@ -42,10 +44,7 @@ final class FlagValues {
     /** Whether the flag has another value than its default. */
     boolean isChanged(Flag flag) {
         String value = values.get(flag.name());
-        if (value != null && flag.kind() == Flag.Kind.BOOL) {
-            return !parseBool(value).equals(parseBool(flag.defaultValue()));
-        }
-        return value != null && (flag.kind() == Flag.Kind.ANYTHING || !value.equals(flag.defaultValue()));
+        return value != null && (flag.kind() == Flag.Kind.ANYTHING || !flag.isSame(value, flag.defaultValue()));
     }
 
     String text(String name) {
@@ -138,8 +137,16 @@ final class FlagValues {
         return text(name);
     }
 
+    /** A member would ignore such a login, and show it wherever it names the URL. */
+    void rejectLogins(String name) throws ConfigException {
+        if (LOGIN.matcher(text(name)).find()) {
+            throw ConfigException.invalid("--" + name + " has a URL with a login, which protects nothing; remove it");
+        }
+    }
+
     /** Each URL once, in ascending order. */
     List<URI> urls(String name) throws ConfigException {
+        rejectLogins(name);
         Set<URI> urls = new TreeSet<>(Comparator.comparing(URI::toString));
         for (String text : list(name)) {
             urls.add(url(ConfigException.USAGE, name, text));
@@ -186,6 +193,8 @@ final class FlagValues {
 
     ConfigException invalidValue(String name, String rule) {
         return new ConfigException(
-                ConfigException.USAGE, "invalid value \"" + text(name) + "\" for flag --" + name + ": it " + rule);
+                ConfigException.USAGE,
+                "invalid value \"" + FlagTable.FLAGS.get(name).shown(text(name)) + "\" for flag --" + name + ": it "
+                        + rule);
     }
 }

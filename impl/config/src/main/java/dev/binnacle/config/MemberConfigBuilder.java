@@ -41,13 +41,17 @@ final class MemberConfigBuilder {
         this.warnings = warnings;
     }
 
-    /** @param warnings receives what is accepted but has no effect */
-    static MemberConfig build(FlagValues values, List<String> warnings) throws ConfigException {
+    /**
+     * @param commandLine without secrets
+     * @param warnings receives what is accepted but has no effect
+     */
+    static MemberConfig build(FlagValues values, List<String> commandLine, List<String> warnings)
+            throws ConfigException {
         FeatureGates gates = FeatureGates.parse(values.text("feature-gates"), warnings);
-        return new MemberConfigBuilder(values, gates, warnings).build();
+        return new MemberConfigBuilder(values, gates, warnings).build(commandLine);
     }
 
-    private MemberConfig build() throws ConfigException {
+    private MemberConfig build(List<String> commandLine) throws ConfigException {
         ClusterFlags cluster = new ClusterFlags(values, DefaultHost::find);
         UrlSettings urls = cluster.urls();
         InitialClusterSettings initial = cluster.cluster(urls);
@@ -56,7 +60,8 @@ final class MemberConfigBuilder {
         MonitoringConfig monitoring = new MonitoringConfig(
                 values.bool("enable-pprof") || logging.level().equals("debug"),
                 values.text("metrics").equals("extensive"),
-                Duration.ofNanos(values.durationNsOrDefault("warning-unary-request-duration")));
+                Duration.ofNanos(values.durationNsOrDefault("warning-unary-request-duration")),
+                commandLine);
         return new MemberConfig(
                 directories(),
                 urls,

@@ -104,7 +104,7 @@ public record TlsSettings(
             server = SelfSignedCertificates.loadOrCreate(
                     selfSignedDirectory, hosts, OffsetDateTime.now(ZoneOffset.UTC), selfSignedYears);
         }
-        TrustPolicy policy = isSelfSigned() ? TrustPolicy.ALL_SERVERS : trust;
+        TrustPolicy policy = isSelfSigned() && !trust.needsClientCert() ? TrustPolicy.ALL_SERVERS : trust;
         return server == null ? null : new TlsFiles(server, keyPair(clientCertFile, clientKeyFile), policy, protocols);
     }
 

@@ -7,8 +7,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.DumperOptions.FlowStyle;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -52,9 +55,12 @@ final class YamlSource {
     /** By flag: what YAML's own rules make of its text, such as 7 of 007. */
     private final Map<String, String> yamlReadings = new HashMap<>();
 
+    /** By unknown key: the protection that it was meant to name. */
+    private final Map<String, Flag> misspelled = new TreeMap<>();
+
     private YamlSource(Path file, List<String> warnings) throws ConfigException {
         this.file = file;
-        this.document = ConfigDocument.read(file);
+        this.document = ConfigDocument.read(file, YamlSource::mayHoldSecret);
         this.warnings = warnings;
     }
 
@@ -102,6 +108,7 @@ final class YamlSource {
     static Map<String, String> read(Path file, List<String> warnings) throws ConfigException {
         YamlSource source = new YamlSource(file, warnings);
         source.putAll("", source.document.settings());
+        source.rejectMisspelledProtections();
         source.requireOneDirectory("wal-dir", "");
         if (source.values.containsKey("data-dir")) {
             source.requireOneDirectory("data-dir", "");
@@ -127,6 +134,32 @@ final class YamlSource {
         }
     }
 
+    /** Whether the line has the key of a value that no output may show. */
+    private static boolean mayHoldSecret(String line) {
+        Stream<String> nested = KEYS.entrySet().stream()
+                .filter(entry -> !FlagTable.FLAGS.get(entry.getValue()).isShown())
+                .map(entry -> entry.getKey().substring(entry.getKey().lastIndexOf('.') + 1));
+        Stream<String> plain =
+                FlagTable.FLAGS.all().stream().filter(flag -> !flag.isShown()).map(Flag::name);
+        return Stream.concat(nested, plain)
+                .anyMatch(key -> Pattern.compile("(?i)(?<![-\\w])" + Pattern.quote(key) + "(?![-\\w])")
+                        .matcher(line)
+                        .find());
+    }
+
+    private void rejectMisspelledProtections() throws ConfigException {
+        FlagValues given = new FlagValues(values, true);
+        for (Map.Entry<String, Flag> each : misspelled.entrySet()) {
+            String name = each.getValue().name();
+            boolean isImplied = name.endsWith("client-cert-auth")
+                    && given.isSet(name.replace("client-cert-auth", "trusted-ca-file"));
+            if (!given.isChanged(each.getValue()) && !isImplied) {
+                throw ConfigException.invalid("unknown key " + each.getKey() + " in " + file
+                        + " would protect nothing; write " + name + " without indentation");
+            }
+        }
+    }
+
     private void putAll(String prefix, List<NodeTuple> entries) throws ConfigException {
         for (NodeTuple each : entries) {
             put(prefix + document.typed(each.getKeyNode()).toLowerCase(Locale.ROOT), each.getValueNode());
@@ -137,11 +170,11 @@ final class YamlSource {
         boolean isSection = KEYS.keySet().stream().anyMatch(known -> known.startsWith(key + "."));
         String name = KEYS.getOrDefault(key, key);
         boolean isNull = value.getTag().equals(Tag.NULL);
-        if (isNull && name.equals("root-password")) {
-            warnings.add("root-password in " + file + " has no value. A password that YAML takes for a comment, an"
-                    + " anchor or null, such as #a, &a or ~, needs quotes");
-        }
         if (isNull || (value instanceof ScalarNode scalar && scalar.getValue().isEmpty())) {
+            if (name.equals("root-password") && value instanceof ScalarNode scalar && scalar.isPlain()) {
+                throw ConfigException.invalid("root-password in " + file + " has no value. A password that YAML takes"
+                        + " for a comment, an anchor, a tag or null, such as #a, &a, !a or ~, needs quotes");
+            }
             return; // as if the key was not there
         }
         if (isSection && value instanceof MappingNode map) {
@@ -153,8 +186,28 @@ final class YamlSource {
         } else if (FlagTable.FLAGS.contains(name)) {
             values.put(name, text(FlagTable.FLAGS.get(name), value));
         } else {
-            warnings.add(InvisibleCharacters.pointedOutIn("unknown key " + key + " in " + file + " is ignored"));
+            onUnknown(key, value);
         }
+    }
+
+    /**
+     * As in etcd, an unknown key is ignored, unless it asks for a protection. Guides often repeat the prefix of a flag
+     * in a section for TLS, as in {@code peer-client-cert-auth}, which does no harm while that flag is set, too.
+     */
+    private void onUnknown(String key, Node value) throws ConfigException {
+        String shown = key.replaceFirst("(?s)([:= ]).+", "$1..."); // a key can swallow its value
+        String last = key.substring(key.lastIndexOf('.') + 1);
+        boolean isOff = FlagValues.parseBool(document.typed(value)).equals(Optional.of(false));
+        boolean isOfPeers = key.startsWith("peer-transport-security.");
+        Optional<Flag> meant =
+                FlagTable.FLAGS.protectionSpelled(isOfPeers && !last.startsWith("peer") ? "peer-" + last : last);
+        if (!isOff && meant.isPresent()) {
+            misspelled.put(shown, meant.get());
+        } else if (!isOff && (isOfPeers || key.startsWith("client-transport-security."))) {
+            throw ConfigException.invalid(
+                    "unknown key " + shown + " in " + file + " would protect nothing; correct it or remove it");
+        }
+        warnings.add(InvisibleCharacters.pointedOutIn("unknown key " + shown + " in " + file + " is ignored"));
     }
 
     private String text(Flag flag, Node value) throws ConfigException {

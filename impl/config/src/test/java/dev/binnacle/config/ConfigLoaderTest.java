@@ -327,7 +327,7 @@ class ConfigLoaderTest {
             {"--log-outputs=default,stdout", "cannot be combined"},
             {"--auth-token=magic", "it must be simple or start with jwt"},
             {"--auth-token=jwt,priv-key=a", "sign-method is missing"},
-            {"--auth-token=jwt,sign-method=RS256,key=a", "'key=a' is not one of"},
+            {"--auth-token=jwt,sign-method=RS256,key=a", "its options are sign-method="},
             {"--auth-token=jwt,sign-method=RS256,ttl=soon", "ttl must be a duration"},
             {"extra", "is not a valid flag"},
         };

@@ -76,12 +76,11 @@ class TypedTextTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"#secret", "&secret", "~"})
-    void a_password_that_yaml_drops_gives_a_warning(String text) throws IOException, ConfigException {
-        assertThat(load("root-password: " + text).warnings())
-                .singleElement()
-                .asString()
-                .contains("needs quotes");
+    @ValueSource(strings = {"#secret", "&secret", "!secret", "~", ""})
+    void a_password_that_yaml_drops_is_refused(String text) {
+        assertThatThrownBy(() -> load("root-password: " + text))
+                .isInstanceOf(ConfigException.class)
+                .hasMessageMatching(".*needs? (single )?quotes.*");
     }
 
     @Test
@@ -148,7 +147,7 @@ class TypedTextTest {
 
     @Test
     void so_does_the_warning_of_an_unknown_key() throws IOException, ConfigException {
-        assertThat(load("client-transport-security:\n\u00a0\u00a0cert-file: a").warnings())
+        assertThat(load("socket-options:\n\u00a0\u00a0reuse-port: true").warnings())
                 .singleElement()
                 .asString()
                 .contains("unknown key", "a non-breaking space (U+00A0)");

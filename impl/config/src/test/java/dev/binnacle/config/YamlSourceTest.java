@@ -49,11 +49,10 @@ class YamlSourceTest {
 
     @Test
     void unknown_keys_are_ignored_with_a_warning() throws IOException, ConfigException {
-        assertThat(load("experimental-magic: true\nclient-transport-security:\n  pin: 1\n")
-                        .warnings())
+        assertThat(load("experimental-magic: true\nsocket-options:\n  pin: 1\n").warnings())
                 .satisfiesExactlyInAnyOrder(
                         warning -> assertThat(warning).startsWith("unknown key experimental-magic in "),
-                        warning -> assertThat(warning).startsWith("unknown key client-transport-security.pin in "));
+                        warning -> assertThat(warning).startsWith("unknown key socket-options.pin in "));
     }
 
     @Test

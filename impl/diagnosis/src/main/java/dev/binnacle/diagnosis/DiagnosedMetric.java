@@ -57,6 +57,7 @@ public enum DiagnosedMetric {
     SPACE_LOW("binnacle_space_low"),
     CERTIFICATE_EXPIRY("binnacle_certificate_expiry_timestamp_seconds"),
     BACKUP_AGE("binnacle_backup_age_seconds"),
+    BACKUP_KEY_MISSING("binnacle_backup_key_missing"),
     BACKUP_LOST("binnacle_backup_timeline_lost");
 
     private static final Map<String, DiagnosedMetric> BY_NAME =

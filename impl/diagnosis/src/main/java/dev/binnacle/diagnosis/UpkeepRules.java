@@ -181,6 +181,16 @@ record UpkeepRules(ObservedCluster cluster) {
                 .orElse(0);
         boolean isLost = !cluster.where(member -> member.now(DiagnosedMetric.BACKUP_LOST) == 1)
                 .isEmpty();
+        List<ObservedMember> keyless = cluster.where(member -> member.now(DiagnosedMetric.BACKUP_KEY_MISSING) == 1);
+        if (!isLost && !keyless.isEmpty()) {
+            return Optional.of(ClusterFinding.of(FindingKind.BACKUP_LATE, List.of(), "a member writes no backup")
+                    .because(keyless.stream()
+                            .map(member -> member.name() + " lacks the key of the encrypted backup.")
+                            .toList())
+                    .advising(
+                            "Restart each such member with --backup-key-file, and verify the backup.",
+                            "binnacle backup verify URL --backup-key-file FILE"));
+        }
         if (!isLost && seconds < Thresholds.LATE_BACKUP_SECONDS) {
             return Optional.empty();
         }

@@ -261,4 +261,11 @@ class DiagnosisRulesTest {
         assertThat(Figures.shellWord("http://m1:2380")).isEqualTo("http://m1:2380");
         assertThat(Figures.shellWord("http://a;b'c")).isEqualTo("'http://a;b'\\''c'");
     }
+
+    @Test
+    void a_member_without_the_key_of_the_backup_is_named_although_the_others_write_it() {
+        cluster.set(1, "binnacle_backup_age_seconds", 2).set(2, "binnacle_backup_key_missing", 1);
+
+        assertThat(first().evidence()).containsExactly("m2 lacks the key of the encrypted backup.");
+    }
 }

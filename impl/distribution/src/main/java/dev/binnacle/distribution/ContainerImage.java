@@ -1,11 +1,10 @@
 package dev.binnacle.distribution;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
 import dev.binnacle.config.EtcdVersion;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,10 +15,12 @@ import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The container image as an archive that {@code docker load}, {@code podman load} and {@code ctr images import} read.
@@ -33,6 +34,8 @@ final class ContainerImage {
     private static final List<String> PORTS = List.of("2379/tcp", "2380/tcp");
     private static final long HEALTH_INTERVAL_NS = 30_000_000_000L;
     private static final long HEALTH_TIMEOUT_NS = 5_000_000_000L;
+    private static final int SCHEMA_VERSION = 2;
+    private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
     private static final int BUFFER_BYTES = 1 << 16;
 
     private final PackageInfo info;
@@ -59,36 +62,22 @@ final class ContainerImage {
         String layerDigest = digest(Files.newInputStream(layer));
         String contentDigest = digest(new GZIPInputStream(Files.newInputStream(layer), BUFFER_BYTES));
 
-        Blob config = blob(json(json -> writeConfig(json, contentDigest)));
-        Blob manifest = blob(json(json -> {
-            json.writeNumberField("schemaVersion", 2);
-            json.writeStringField("mediaType", MANIFEST_TYPE);
-            json.writeFieldName("config");
-            writeDescriptor(json, CONFIG_TYPE, config, Map.of());
-            json.writeArrayFieldStart("layers");
-            writeDescriptor(json, LAYER_TYPE, new Blob(layerDigest, Files.size(layer)), Map.of());
-            json.writeEndArray();
-        }));
+        Blob config = blob(json(config(contentDigest)));
+        Blob manifest = blob(json(new Manifest(
+                SCHEMA_VERSION,
+                MANIFEST_TYPE,
+                config.describe(CONFIG_TYPE, null),
+                List.of(new Blob(layerDigest, Files.size(layer)).describe(LAYER_TYPE, null)))));
         // kubeadm appends /etcd to the name of a repository, and reads the tag as the version of etcd.
         List<String> names = List.of(
                 "localhost/binnacle/etcd:" + EtcdVersion.SERVER + "-" + version,
                 "docker.io/library/binnacle:" + version);
-        files.put("oci-layout", "{\"imageLayoutVersion\":\"1.0.0\"}".getBytes(StandardCharsets.UTF_8));
-        files.put("index.json", json(json -> {
-            json.writeNumberField("schemaVersion", 2);
-            json.writeStringField("mediaType", INDEX_TYPE);
-            json.writeArrayFieldStart("manifests");
-            for (String name : names) {
-                String tag = name.substring(name.lastIndexOf(':') + 1);
-                writeDescriptor(
-                        json,
-                        MANIFEST_TYPE,
-                        manifest,
-                        Map.of("io.containerd.image.name", name, "org.opencontainers.image.ref.name", tag));
-            }
-            json.writeEndArray();
-        }));
-        files.put("manifest.json", dockerManifest(names, config, layerDigest));
+        files.put("oci-layout", json(Map.of("imageLayoutVersion", "1.0.0")));
+        List<Descriptor> manifests = names.stream()
+                .map(name -> manifest.describe(MANIFEST_TYPE, annotationsOf(name)))
+                .toList();
+        files.put("index.json", json(new Index(SCHEMA_VERSION, INDEX_TYPE, manifests)));
+        files.put("manifest.json", json(List.of(dockerManifest(names, config, layerDigest))));
 
         Path file = packages.resolve("binnacle-" + version + "-image-" + info.architecture() + ".tar");
         TarWriter.writeUncompressed(file, info, tar -> {
@@ -99,7 +88,21 @@ final class ContainerImage {
         });
     }
 
-    private record Blob(String digest, long sizeBytes) {}
+    private record Blob(String digest, long sizeBytes) {
+        Descriptor describe(String mediaType, @Nullable Map<String, String> annotations) {
+            return new Descriptor(mediaType, "sha256:" + digest, sizeBytes, annotations);
+        }
+    }
+
+    private record Descriptor(
+            String mediaType,
+            String digest,
+            long size,
+            @Nullable Map<String, String> annotations) {}
+
+    private record Manifest(int schemaVersion, String mediaType, Descriptor config, List<Descriptor> layers) {}
+
+    private record Index(int schemaVersion, String mediaType, List<Descriptor> manifests) {}
 
     private Blob blob(byte[] content) throws IOException {
         String digest = digest(new ByteArrayInputStream(content));
@@ -111,101 +114,65 @@ final class ContainerImage {
         return "blobs/sha256/" + digest;
     }
 
-    private static void writeDescriptor(JsonGenerator json, String type, Blob blob, Map<String, String> annotations)
-            throws IOException {
-        json.writeStartObject();
-        json.writeStringField("mediaType", type);
-        json.writeStringField("digest", "sha256:" + blob.digest());
-        json.writeNumberField("size", blob.sizeBytes());
-        if (!annotations.isEmpty()) {
-            json.writeObjectFieldStart("annotations");
-            for (Map.Entry<String, String> each : new TreeMap<>(annotations).entrySet()) {
-                json.writeStringField(each.getKey(), each.getValue());
-            }
-            json.writeEndObject();
-        }
-        json.writeEndObject();
+    private static Map<String, String> annotationsOf(String name) {
+        String tag = name.substring(name.lastIndexOf(':') + 1);
+        return new TreeMap<>(Map.of("io.containerd.image.name", name, "org.opencontainers.image.ref.name", tag));
     }
 
     /** The manifest of archives that {@code docker save} writes; older engines read only this one. */
-    private static byte[] dockerManifest(List<String> names, Blob config, String layerDigest) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try (JsonGenerator json = new JsonFactory().createGenerator(out)) {
-            json.writeStartArray();
-            json.writeStartObject();
-            json.writeStringField("Config", blobPath(config.digest()));
-            writeStrings(
-                    json,
-                    "RepoTags",
-                    names.stream()
-                            .map(name -> name.replace("docker.io/library/", ""))
-                            .toList());
-            json.writeArrayFieldStart("Layers");
-            json.writeString(blobPath(layerDigest));
-            json.writeEndArray();
-            json.writeEndObject();
-            json.writeEndArray();
-        }
-        return out.toByteArray();
+    private static Map<String, Object> dockerManifest(List<String> names, Blob config, String layerDigest) {
+        Map<String, Object> manifest = new LinkedHashMap<>();
+        manifest.put("Config", blobPath(config.digest()));
+        manifest.put(
+                "RepoTags",
+                names.stream()
+                        .map(name -> name.replace("docker.io/library/", ""))
+                        .toList());
+        manifest.put("Layers", List.of(blobPath(layerDigest)));
+        return manifest;
     }
 
-    private void writeConfig(JsonGenerator json, String contentDigest) throws IOException {
-        json.writeStringField("created", info.fileTime().toString());
-        json.writeStringField("architecture", info.architecture().toString());
-        json.writeStringField("os", "linux");
-        json.writeObjectFieldStart("config");
+    private Map<String, Object> config(String contentDigest) {
+        Map<String, Object> rootfs = new LinkedHashMap<>();
+        rootfs.put("type", "layers");
+        rootfs.put("diff_ids", List.of("sha256:" + contentDigest));
+        Map<String, Object> config = new LinkedHashMap<>();
+        config.put("created", info.fileTime().toString());
+        config.put("architecture", info.architecture().toString());
+        config.put("os", "linux");
+        config.put("config", container());
+        config.put("rootfs", rootfs);
+        return config;
+    }
+
+    private Map<String, Object> container() {
+        Map<String, Object> ports = new LinkedHashMap<>();
+        PORTS.forEach(port -> ports.put(port, Map.of()));
+        Map<String, Object> health = new LinkedHashMap<>();
+        health.put("Test", List.of("CMD", "/usr/local/bin/binnacle-health"));
+        health.put("Interval", HEALTH_INTERVAL_NS);
+        health.put("Timeout", HEALTH_TIMEOUT_NS);
+        Map<String, Object> labels = new LinkedHashMap<>();
+        labels.put("org.opencontainers.image.title", "binnacle");
+        labels.put("org.opencontainers.image.version", info.version());
+        labels.put("org.opencontainers.image.licenses", "Apache-2.0");
+
+        Map<String, Object> container = new LinkedHashMap<>();
         if (!isRoot) {
-            json.writeStringField("User", ImageFileSystem.USER_ID + ":" + ImageFileSystem.USER_ID);
+            container.put("User", ImageFileSystem.USER_ID + ":" + ImageFileSystem.USER_ID);
         }
         // The working directory, the path, the command and the ports are those of etcd's image.
-        json.writeStringField("WorkingDir", "/var/lib/etcd");
-        writeStrings(json, "Env", List.of("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"));
-        writeStrings(json, "Cmd", List.of("/usr/local/bin/etcd"));
-        json.writeObjectFieldStart("ExposedPorts");
-        for (String port : PORTS) {
-            json.writeObjectFieldStart(port);
-            json.writeEndObject();
-        }
-        json.writeEndObject();
-        json.writeObjectFieldStart("Healthcheck");
-        writeStrings(json, "Test", List.of("CMD", "/usr/local/bin/binnacle-health"));
-        json.writeNumberField("Interval", HEALTH_INTERVAL_NS);
-        json.writeNumberField("Timeout", HEALTH_TIMEOUT_NS);
-        json.writeEndObject();
-        json.writeObjectFieldStart("Labels");
-        json.writeStringField("org.opencontainers.image.title", "binnacle");
-        json.writeStringField("org.opencontainers.image.version", info.version());
-        json.writeStringField("org.opencontainers.image.licenses", "Apache-2.0");
-        json.writeEndObject();
-        json.writeEndObject();
-        json.writeObjectFieldStart("rootfs");
-        json.writeStringField("type", "layers");
-        writeStrings(json, "diff_ids", List.of("sha256:" + contentDigest));
-        json.writeEndObject();
+        container.put("WorkingDir", "/var/lib/etcd");
+        container.put("Env", List.of("PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"));
+        container.put("Cmd", List.of("/usr/local/bin/etcd"));
+        container.put("ExposedPorts", ports);
+        container.put("Healthcheck", health);
+        container.put("Labels", labels);
+        return container;
     }
 
-    private static void writeStrings(JsonGenerator json, String name, List<String> values) throws IOException {
-        json.writeArrayFieldStart(name);
-        for (String value : values) {
-            json.writeString(value);
-        }
-        json.writeEndArray();
-    }
-
-    /** Writes the fields of an object. */
-    @FunctionalInterface
-    private interface Fields {
-        void writeTo(JsonGenerator json) throws IOException;
-    }
-
-    private static byte[] json(Fields fields) throws IOException {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        try (JsonGenerator json = new JsonFactory().createGenerator(out)) {
-            json.writeStartObject();
-            fields.writeTo(json);
-            json.writeEndObject();
-        }
-        return out.toByteArray();
+    private static byte[] json(Object value) {
+        return GSON.toJson(value).getBytes(StandardCharsets.UTF_8);
     }
 
     private static String digest(InputStream content) throws IOException {

@@ -18,6 +18,8 @@ import org.apache.commons.compress.archivers.ar.ArArchiveOutputStream;
  */
 final class DebianPackage {
     private static final String CONFIGURATION = "/etc/binnacle/binnacle.yml";
+    /** It may hold a password. The script postinst gives it to the group of the service. */
+    private static final int CONFIGURATION_MODE = 0640;
     /** Maintainer scripts, which dpkg runs before and after its steps. */
     private static final List<String> SCRIPTS = List.of("preinst", "postinst", "prerm", "postrm");
 
@@ -82,7 +84,7 @@ final class DebianPackage {
             tar.addTree(application.resolve(folder), "./usr/lib/binnacle/" + folder);
         }
         tar.addLink("./usr/bin/binnacle", "../lib/binnacle/bin/binnacle");
-        tar.addFile("." + CONFIGURATION, application.resolve("conf/binnacle.yml"), TarWriter.READABLE);
+        tar.addFile("." + CONFIGURATION, application.resolve("conf/binnacle.yml"), CONFIGURATION_MODE);
         tar.addFile(
                 "./usr/lib/systemd/system/binnacle.service",
                 files.resolve("systemd/binnacle.service"),

@@ -81,7 +81,8 @@ public final class EtcdServer implements AutoCloseable {
         EtcdServices services = new EtcdServices(config, authentication, member, registry, metrics, environment);
         EtcdServer server = new EtcdServer(listeners, services);
         BooleanSupplier acceptsCalls = () -> server.acceptsCalls;
-        HttpService endpoints = new DebugEndpoints(monitoring.servesProfiles(), services.endpoints(true, acceptsCalls));
+        HttpService endpoints = new DebugEndpoints(
+                monitoring.servesProfiles(), monitoring.commandLine(), services.endpoints(true, acceptsCalls));
         BooleanSupplier authenticatesByCertificate = () -> authentication.authenticatesByCertificate()
                 && member.view().authState().isEnabled();
         HttpService http = config.httpAccess().hasGateway()

@@ -1,6 +1,7 @@
 package dev.binnacle.etcd;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
  * What the server measures and shows.
@@ -8,7 +9,14 @@ import java.time.Duration;
  * @param servesProfiles whether {@code /debug/pprof/} exists
  * @param measuresStreams whether the duration of streams is measured in addition to that of single calls
  * @param slowCallMin calls that take longer are logged
+ * @param commandLine what callers without a login get as the command line, so it must have no secrets
  */
-public record MonitoringConfig(boolean servesProfiles, boolean measuresStreams, Duration slowCallMin) {
-    public static final MonitoringConfig DEFAULT = new MonitoringConfig(false, false, Duration.ofMillis(300));
+public record MonitoringConfig(
+        boolean servesProfiles, boolean measuresStreams, Duration slowCallMin, List<String> commandLine) {
+    public static final MonitoringConfig DEFAULT =
+            new MonitoringConfig(false, false, Duration.ofMillis(300), List.of());
+
+    public MonitoringConfig {
+        commandLine = List.copyOf(commandLine);
+    }
 }

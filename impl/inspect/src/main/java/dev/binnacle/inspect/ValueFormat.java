@@ -39,7 +39,8 @@ record ValueFormat(EncryptionKeys keys, Secrets secrets, Syntax syntax) {
             .create();
 
     StoredValue decode(StoredRecord record) {
-        return StoredValue.of(record.key(), record.value(), keys);
+        StoredValue value = StoredValue.of(record.key(), record.value(), keys);
+        return secrets == Secrets.SHOWN ? value : SecretHider.hideIfUnreadable(new String(record.key(), UTF_8), value);
     }
 
     /** Hides the values of a Secret, unless they were asked for. */
@@ -57,7 +58,7 @@ record ValueFormat(EncryptionKeys keys, Secrets secrets, Syntax syntax) {
                             ? ": " + value.content().getAsString()
                             : ""));
         }
-        if (SecretHider.isSecret(value.content()) && secrets == Secrets.HIDDEN) {
+        if (SecretHider.hasSecret(value.content()) && secrets == Secrets.HIDDEN) {
             throw new InspectionException(key + " is a Secret: add --show-secrets, the manifest needs its values");
         }
         return value.content().getAsJsonObject();

@@ -2,14 +2,12 @@ package dev.binnacle.node;
 
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.etcd.auth.PasswordHasher;
-import dev.binnacle.node.apply.StoreObserver;
-import dev.binnacle.node.feature.NodeContext;
-import dev.binnacle.replication.consensus.ConsensusState;
 import dev.binnacle.store.AuthUser;
 import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.View;
+import java.util.Arrays;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -18,41 +16,65 @@ import org.slf4j.LoggerFactory;
 /**
  * Protects a new cluster with {@code --root-password}. Its leader enables authentication before it sets the version of
  * the cluster, and no member serves before that. So the version tells for ever that the cluster is not new.
+ *
+ * <p>A cluster that has served without logins is left as it is, because one flag must not lock out all its clients.
+ * This member then serves none of them.
  */
-final class RootPassword implements StoreObserver {
+final class RootPassword {
     private static final Logger LOG = LoggerFactory.getLogger(RootPassword.class);
     private static final int SALT_BYTES = 16;
 
     private final MemberConfig.AuthSettings settings;
     private final RandomGenerator random;
-    private final ConsensusState state;
 
     // owned by the store thread
-    private @Nullable Command addUser;
-    private boolean hasWarned;
+    private AuthCommand.@Nullable AddUser addUser;
+    private boolean hasReported;
 
-    RootPassword(NodeContext node, RandomGenerator random) {
-        this.settings = node.config().auth();
+    RootPassword(MemberConfig.AuthSettings settings, RandomGenerator random) {
+        this.settings = settings;
         this.random = random;
-        this.state = node.state();
-        if (!settings.rootPassword().isEmpty()) {
-            node.store().addObserver(this);
+    }
+
+    /** Whether the cluster is new, and not yet protected. Restored data that needs a login keeps its passwords. */
+    boolean isDue(View view) {
+        return isOpen(view) && view.clusterVersion().isEmpty();
+    }
+
+    private boolean isOpen(View view) {
+        return !settings.rootPassword().isEmpty() && !view.authState().isEnabled();
+    }
+
+    /** Whether this state may be served. If root exists and has its role, it has turned authentication off itself. */
+    boolean allowsServing(View view) {
+        AuthUser root = view.authState().user(AuthUser.ROOT);
+        return !isOpen(view) || (!isDue(view) && root != null && root.isRoot());
+    }
+
+    /** Says once why the password is not in force. The member must have caught up with its cluster. */
+    void report(View view) {
+        if (hasReported || !isOpen(view) || isDue(view)) {
+            return;
+        }
+        hasReported = true;
+        if (allowsServing(view)) {
+            LOG.warn("root has turned authentication off, so every client may read and write in spite of"
+                    + " ETCD_ROOT_PASSWORD (--root-password); run etcdctl auth enable");
+        } else {
+            LOG.error(
+                    "this member serves no clients: it has ETCD_ROOT_PASSWORD (--root-password), but its cluster began"
+                            + " without authentication. Remove that setting, or run etcdctl user add root and etcdctl auth"
+                            + " enable on a member without it");
         }
     }
 
-    /** Whether the cluster is new, and not yet protected. Restored keys keep the protection that they had. */
-    boolean isDue(View view) {
-        return !settings.rootPassword().isEmpty()
-                && view.clusterVersion().isEmpty()
-                && view.revision() == 1
-                && !view.authState().isEnabled();
-    }
-
-    /** Only while it {@link #isDue}. The state decides, so that a new leader goes on where the last one has stopped. */
+    /** Only while it {@link #isDue}. The state decides, so that a new leader can go on from any step. */
     Command nextCommand(AuthState auth) {
         AuthUser root = auth.user(AuthUser.ROOT);
         if (root == null) {
             return addUser();
+        } else if (!Arrays.equals(root.password(), addUser().password())) {
+            return new AuthCommand.DeleteUser(AuthUser.ROOT); // of the restored data, or hashed by another leader
         } else if (auth.role(AuthUser.ROOT) == null) {
             return new AuthCommand.AddRole(AuthUser.ROOT);
         }
@@ -61,7 +83,7 @@ final class RootPassword implements StoreObserver {
                 : new AuthCommand.GrantRole(AuthUser.ROOT, AuthUser.ROOT);
     }
 
-    private Command addUser() {
+    private AuthCommand.AddUser addUser() {
         if (addUser == null) {
             byte[] salt = new byte[SALT_BYTES];
             random.nextBytes(salt);
@@ -69,15 +91,5 @@ final class RootPassword implements StoreObserver {
                     AuthUser.ROOT, PasswordHasher.hash(settings.rootPassword(), salt, settings.bcryptCost()), false);
         }
         return addUser;
-    }
-
-    @Override
-    public void published(View view, long appliedTerm) {
-        if (!hasWarned && !view.authState().isEnabled() && !isDue(view) && view.appliedIndex() >= state.commitIndex()) {
-            hasWarned = true;
-            LOG.warn(
-                    "authentication is off, so every client may read and write: ETCD_ROOT_PASSWORD (--root-password) protects"
-                            + " only a new cluster. Add the user root, and run etcdctl auth enable");
-        }
     }
 }

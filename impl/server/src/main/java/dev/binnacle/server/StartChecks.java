@@ -6,6 +6,7 @@ import dev.binnacle.backup.ship.ShippingPolicy;
 import dev.binnacle.backup.ship.ShippingSetup;
 import dev.binnacle.config.AuthenticationFactory;
 import dev.binnacle.config.MemberConfig;
+import dev.binnacle.config.TlsCoverage;
 import dev.binnacle.config.TlsSettings;
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.etcd.EtcdServer;
@@ -64,6 +65,9 @@ final class StartChecks {
             var unused = AuthenticationFactory.create(config);
         });
         check("client port: ", this::readClientTls);
+        check("", () -> TlsCoverage.checkPeerPort(config));
+        check("", () -> TlsCoverage.checkClientPort(config));
+        check("", () -> TlsCoverage.checkDiscovery(config));
         check("", () -> PortCheck.requireFree(config, isAboutToBeFree));
         check("--backup-key-file: ", this::readBackup);
     }

@@ -78,6 +78,19 @@ final class PolicyTrustManager extends X509ExtendedTrustManager implements Resum
         }
     }
 
+    /**
+     * Checks the chain of an open connection. It need not be valid any more, as long as it was at the handshake: an
+     * expiry that nobody has noticed must not end all connections of a cluster in one moment.
+     */
+    void checkAgain(X509Certificate[] chain, Role role, Instant handshake) throws RefusedCertificateException {
+        try {
+            ChainVerifier.verify(authorities, List.of(chain), role, handshake);
+        } catch (RefusedCertificateException e) { // a renewed authority may be younger than the connection
+            ChainVerifier.verify(authorities, List.of(chain), role, Instant.now());
+        }
+        checkPolicy(chain, CertificateNames.of(chain[0]));
+    }
+
     private void checkPolicy(X509Certificate[] chain, CertificateNames names) throws RefusedCertificateException {
         for (X509Certificate certificate : chain) {
             if (revokedSerials.contains(certificate.getSerialNumber())) {

@@ -1,5 +1,6 @@
 package dev.binnacle.tls;
 
+import dev.binnacle.tls.x509.ChainVerifier.Role;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.handler.ssl.ApplicationProtocolNegotiator;
 import io.netty.handler.ssl.SslContext;
@@ -22,11 +23,13 @@ final class ReloadingSslContext extends SslContext {
     private record LoadedContext(FileContents contents, SslContext context) {}
 
     private final SslContextLoader files;
+    private final OpenConnections connections;
     private volatile LoadedContext loaded;
     private volatile String lastFailure = "";
 
     ReloadingSslContext(SslContextLoader files) throws IOException {
         this.files = files;
+        this.connections = new OpenConnections(files.files().trust(), files.isClient() ? Role.SERVER : Role.CLIENT);
         FileContents contents = files.read();
         this.loaded = new LoadedContext(contents, files.build(contents));
     }
@@ -43,6 +46,11 @@ final class ReloadingSslContext extends SslContext {
             logFailureOnce(String.valueOf(e.getMessage()));
         }
         return loaded.context();
+    }
+
+    private SslHandler prepare(SslHandler handler) {
+        connections.addAfterHandshake(handler);
+        return ReceivedKeyLimit.turnOff(handler);
     }
 
     /** Logs a reason only when it differs from the last one, since handshakes may be milliseconds apart. */
@@ -86,22 +94,22 @@ final class ReloadingSslContext extends SslContext {
 
     @Override
     protected SslHandler newHandler(ByteBufAllocator allocator, boolean startTls) {
-        return ReceivedKeyLimit.turnOff(current().newHandler(allocator));
+        return prepare(current().newHandler(allocator));
     }
 
     @Override
     protected SslHandler newHandler(ByteBufAllocator allocator, boolean startTls, Executor executor) {
-        return ReceivedKeyLimit.turnOff(current().newHandler(allocator, executor));
+        return prepare(current().newHandler(allocator, executor));
     }
 
     @Override
     protected SslHandler newHandler(ByteBufAllocator allocator, String host, int port, boolean startTls) {
-        return ReceivedKeyLimit.turnOff(current().newHandler(allocator, host, port));
+        return prepare(current().newHandler(allocator, host, port));
     }
 
     @Override
     protected SslHandler newHandler(
             ByteBufAllocator allocator, String host, int port, boolean startTls, Executor executor) {
-        return ReceivedKeyLimit.turnOff(current().newHandler(allocator, host, port, executor));
+        return prepare(current().newHandler(allocator, host, port, executor));
     }
 }

@@ -13,8 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
@@ -29,11 +27,7 @@ record SslContextLoader(TlsFiles files, @Nullable KeyPairFiles keyFiles, boolean
             paths.add(keyFiles.certFile());
             paths.add(keyFiles.keyFile());
         }
-        Stream.of(
-                        Optional.ofNullable(files.trust().trustedCaFile()),
-                        Optional.ofNullable(files.trust().crlFile()))
-                .flatMap(Optional::stream)
-                .forEach(paths::add);
+        paths.addAll(files.trust().files());
         return FileContents.read(paths);
     }
 

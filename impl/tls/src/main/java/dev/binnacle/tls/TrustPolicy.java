@@ -2,6 +2,8 @@ package dev.binnacle.tls;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +45,12 @@ public record TrustPolicy(
         return new TrustPolicy(trustedCaFile, true, null, List.of(), List.of(), false);
     }
 
-    boolean needsClientCert() {
+    /** Whether a port refuses the clients without a certificate. */
+    public boolean needsClientCert() {
         return requiresClientCert || trustedCaFile != null;
+    }
+
+    List<Path> files() {
+        return Stream.of(trustedCaFile, crlFile).filter(Objects::nonNull).toList();
     }
 }

@@ -41,6 +41,11 @@ public interface BackupSource {
         return CompletableFuture.completedFuture(new byte[0]);
     }
 
+    /** Whether another member answers that it has a key for the backup. Completes within the time of a request. */
+    default CompletableFuture<Boolean> askPeersForKey() {
+        return CompletableFuture.completedFuture(false);
+    }
+
     /** Whether the journal has the changes after this point, or will get them. */
     default boolean continueAfter(Point point) throws IOException {
         return journal().hasChangesAfter(point);

@@ -11,7 +11,9 @@ public final class RefusedTargetException extends IOException {
         /** It holds the backup of another cluster. */
         FOREIGN,
         /** It no longer has the timeline of this cluster. */
-        LOST
+        LOST,
+        /** The backup is encrypted, and this member has no key. */
+        NO_KEY
     }
 
     private final Reason reason;

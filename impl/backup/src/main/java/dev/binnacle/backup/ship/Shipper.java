@@ -48,6 +48,7 @@ public final class Shipper {
     private ShippingState state = ShippingState.SEARCHING;
     private @Nullable TimelineWriter timeline; // null only while searching or refused
     private @Nullable CompletableFuture<byte[]> question;
+    private @Nullable CompletableFuture<Boolean> keyQuestion;
     private volatile byte[] report = {};
     private long nextFileMs;
     private long nextQuestionMs;
@@ -210,8 +211,23 @@ public final class Shipper {
         if (!context.source().isLeader() && stall.elapsedMs() < gapMs + takeOverMs) {
             return ROUND_MS;
         }
+        if (!context.setup().key().encrypts() && !maySkipEncryption()) {
+            return QUICK_ROUND_MS;
+        }
         chooser.create();
         return 0;
+    }
+
+    /** An empty target does not tell that the backup is meant to be encrypted. False until the others have answered. */
+    private boolean maySkipEncryption() throws RefusedTargetException {
+        CompletableFuture<Boolean> answer =
+                keyQuestion == null ? context.source().askPeersForKey() : keyQuestion;
+        boolean isDone = answer.isDone();
+        keyQuestion = isDone ? null : answer;
+        if (isDone && answer.join()) {
+            throw TimelineChooser.lackOfKey("another member encrypts the backup");
+        }
+        return isDone;
     }
 
     /** Reads what else may have changed in the target. */

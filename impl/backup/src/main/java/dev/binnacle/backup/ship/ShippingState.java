@@ -4,7 +4,7 @@ package dev.binnacle.backup.ship;
 enum ShippingState {
     /** It has no timeline, and looks for one. The leader begins one if there is none. */
     SEARCHING,
-    /** The target has the backup of another cluster, or has lost this one. It looks again now and then. */
+    /** The target has the backup of another cluster, has lost this one, or needs a key. It looks again later. */
     REFUSED,
     /** It has a timeline, but must read the target to know its head. */
     CHECKING,

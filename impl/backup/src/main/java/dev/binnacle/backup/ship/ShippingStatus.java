@@ -63,6 +63,10 @@ public final class ShippingStatus {
                 "1 while the target lacks the timeline that this member has known, otherwise 0.",
                 () -> isTimelineLost() ? 1 : 0);
         gauges.add(
+                "binnacle_backup_key_missing",
+                "1 while this member writes no backup because it lacks the key, otherwise 0.",
+                () -> isRefused(RefusedTargetException.Reason.NO_KEY) ? 1 : 0);
+        gauges.add(
                 "binnacle_backup_retention_failing_seconds",
                 "For how long merging or deleting old files has failed; 0 if it works.",
                 this::retentionFailingSeconds);
@@ -86,9 +90,11 @@ public final class ShippingStatus {
     }
 
     public boolean isTimelineLost() {
-        return refusal()
-                .filter(each -> each.reason() == RefusedTargetException.Reason.LOST)
-                .isPresent();
+        return isRefused(RefusedTargetException.Reason.LOST);
+    }
+
+    private boolean isRefused(RefusedTargetException.Reason reason) {
+        return refusal().filter(each -> each.reason() == reason).isPresent();
     }
 
     /** At least 1 while it fails. */
@@ -114,7 +120,7 @@ public final class ShippingStatus {
         return gapCount.get();
     }
 
-    /** Why nothing is written, if the target belongs to another cluster or has lost the timeline. */
+    /** Why nothing is written, if the target belongs to another cluster, has lost the timeline, or needs a key. */
     public Optional<RefusedTargetException> refusal() {
         return Optional.ofNullable(refusal);
     }

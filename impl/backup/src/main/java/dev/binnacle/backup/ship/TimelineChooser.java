@@ -55,7 +55,8 @@ final class TimelineChooser {
     /**
      * The newest timeline that this member can continue, if there is one.
      *
-     * @throws RefusedTargetException if another cluster is writing to an earlier one, or the target has lost this one
+     * @throws RefusedTargetException if another cluster is writing to an earlier one, if the target has lost this one,
+     *     or if the backup is encrypted and this member has no key
      */
     Optional<TimelineFolder> find() throws IOException {
         readTimelines();
@@ -86,6 +87,14 @@ final class TimelineChooser {
                     url() + " has lost the timeline " + known.get() + " of this cluster; mount the target again or"
                             + " bring its files back, and if they are gone for good, give the members another URL");
         }
+        // Where this cluster has a timeline, that of a drill must not stop it.
+        boolean isAnyRelevant = chosen == null;
+        if (keyId() == 0
+                && all.stream()
+                        .map(TimelineFolder::timeline)
+                        .anyMatch(each -> each.keyId() != 0 && (isAnyRelevant || own.contains(each.name())))) {
+            throw lackOfKey("the backup at " + url() + " is encrypted");
+        }
         if (chosen != null) {
             requireEarlierClustersStopped();
         }
@@ -111,6 +120,13 @@ final class TimelineChooser {
                 other.requireUnused();
             }
         }
+    }
+
+    static RefusedTargetException lackOfKey(String evidence) {
+        return new RefusedTargetException(
+                RefusedTargetException.Reason.NO_KEY,
+                evidence + ", but this process has no --backup-key-file; give it the key. To end the encryption, give"
+                        + " all members a new URL and no key");
     }
 
     private BackupSource.Identity identity() {

@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.binnacle.backup.format.BackupKey;
 import dev.binnacle.backup.format.TestTimeline;
 import dev.binnacle.backup.format.Timeline;
 import dev.binnacle.backup.format.TimelineFolder;
 import dev.binnacle.backup.location.RecordingTarget;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -58,10 +60,9 @@ class TimelineChooserTest {
     }
 
     @Test
-    void the_newest_own_timeline_is_chosen_that_has_this_key_and_no_fork() throws IOException {
+    void the_newest_own_timeline_is_chosen_that_has_no_fork() throws IOException {
         TestTimeline first = timeline(1, 1);
         TestTimeline second = timeline(2, 1);
-        TestTimeline.create(target, 3, START_MS, KEY).writtenBy(1);
         new TestTimeline(target, new Timeline("000004-0000000a", 8, false, START_MS, 0), KEY).writtenBy(1);
         timeline(5, 9);
         assertThat(find()).isEqualTo(2);
@@ -248,5 +249,43 @@ class TimelineChooserTest {
         assertThat(find()).isEqualTo(2);
         assertThat(chooser.ownNames()).containsExactly(current.name());
         assertThat(chooser.all()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 1", "false, 9"})
+    void a_member_without_the_key_neither_begins_a_timeline_nor_returns_to_a_plain_one(boolean wasPlain, long writerId)
+            throws IOException {
+        if (wasPlain) {
+            timeline(1, 1);
+        }
+        TestTimeline.create(target, 2, START_MS, KEY).writtenBy(writerId);
+
+        RefusedTargetException refusal = catchThrowableOfType(RefusedTargetException.class, chooser::find);
+
+        assertThat(refusal.reason()).isEqualTo(RefusedTargetException.Reason.NO_KEY);
+        assertThat(refusal).hasMessageContaining("is encrypted, but this process has no --backup-key-file");
+    }
+
+    @Test
+    void the_encrypted_timeline_of_a_drill_does_not_stop_a_plain_backup() throws IOException {
+        timeline(1, 1);
+        TestTimeline.create(target, 2, START_MS, KEY).writtenBy(9);
+
+        assertThat(find()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void a_member_with_a_new_key_begins_a_timeline_with_it(boolean wasPlain) throws IOException {
+        BackupKey newKey = BackupKey.of("n".repeat(32).getBytes(StandardCharsets.UTF_8));
+        TestTimeline.create(target, 1, START_MS, wasPlain ? BackupKey.NONE : KEY)
+                .writtenBy(1);
+        TimelineChooser withKey = new TimelineChooser(
+                member.context(new ShippingSetup(target, newKey, TestMember.POLICY, KnownTimeline.inMemory())));
+        assertThat(withKey.find()).isEmpty();
+
+        withKey.create();
+
+        assertThat(withKey.find().orElseThrow().timeline().keyId()).isEqualTo(newKey.id());
     }
 }

@@ -6,6 +6,7 @@ import dev.binnacle.etcd.http.HttpResponse;
 import dev.binnacle.etcd.http.HttpService;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -16,10 +17,12 @@ public final class DebugEndpoints implements HttpService {
     private static final String PROFILES = "/debug/pprof/";
 
     private final boolean servesProfiles;
+    private final List<String> commandLine;
     private final HttpService fallback;
     private final AtomicBoolean isRecording = new AtomicBoolean();
 
-    public DebugEndpoints(boolean servesProfiles, HttpService fallback) {
+    public DebugEndpoints(boolean servesProfiles, List<String> commandLine, HttpService fallback) {
+        this.commandLine = commandLine;
         this.servesProfiles = servesProfiles;
         this.fallback = fallback;
     }
@@ -35,7 +38,7 @@ public final class DebugEndpoints implements HttpService {
                     .with("allow", "GET")
                     .with("x-content-type-options", "nosniff"));
         } else if (!isProfile) {
-            byte[] vars = RuntimeVars.json().getBytes(StandardCharsets.UTF_8);
+            byte[] vars = RuntimeVars.json(commandLine).getBytes(StandardCharsets.UTF_8);
             exchange.respond(HttpResponse.of(200, "application/json; charset=utf-8", vars));
         } else {
             serveProfile(path.substring(PROFILES.length()), request, exchange);
@@ -46,7 +49,7 @@ public final class DebugEndpoints implements HttpService {
         if (name.isEmpty()) {
             exchange.respond(HttpResponse.of(200, "text/html; charset=utf-8", index()));
         } else if (name.equals("cmdline")) {
-            exchange.respond(HttpResponse.text(200, String.join("\0", RuntimeVars.commandLine())));
+            exchange.respond(HttpResponse.text(200, String.join("\0", commandLine)));
         } else if (isRecording.compareAndSet(false, true)) {
             Thread recorder = new Thread(() -> record(name, request, exchange), "profile");
             recorder.setDaemon(true);

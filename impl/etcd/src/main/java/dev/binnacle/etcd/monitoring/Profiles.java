@@ -32,7 +32,7 @@ final class Profiles {
     static final Map<String, String> NAMES = new TreeMap<>(Map.of(
             "allocs", "Allocations during a number of seconds (default 5).",
             "block", "Waits of threads during a number of seconds (default 5).",
-            "cmdline", "The command line of this process.",
+            "cmdline", "The flags of this member, without secrets.",
             "goroutine", "The stacks of all threads.",
             "heap", "Objects and bytes in memory by class. With gc=1, garbage is removed first.",
             "mutex", "Waits for locks during a number of seconds (default 5).",

@@ -3,14 +3,9 @@ package dev.binnacle.etcd.monitoring;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.sun.management.UnixOperatingSystemMXBean;
-import java.io.IOException;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -19,16 +14,12 @@ import java.util.concurrent.TimeUnit;
  * the same.
  */
 final class RuntimeVars {
-    private static final Path COMMAND_LINE = Path.of("/proc/self/cmdline");
-
-    private static final String SECRET_FLAG = "--?discovery-(password|user|token)";
-
     private RuntimeVars() {}
 
-    static String json() {
+    static String json(List<String> commandLine) {
         JsonObject vars = new JsonObject();
         JsonArray arguments = new JsonArray();
-        commandLine().forEach(arguments::add);
+        commandLine.forEach(arguments::add);
         vars.add("cmdline", arguments);
         if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system) {
             vars.addProperty("file_descriptor_limit", system.getMaxFileDescriptorCount());
@@ -36,32 +27,6 @@ final class RuntimeVars {
         vars.addProperty("java_version", System.getProperty("java.version"));
         vars.add("memstats", memory());
         return vars.toString();
-    }
-
-    /** The arguments of this process, {@link #withoutSecrets}. */
-    static List<String> commandLine() {
-        try {
-            return withoutSecrets(
-                    List.of(new String(Files.readAllBytes(COMMAND_LINE), StandardCharsets.UTF_8).split("\0")));
-        } catch (IOException e) {
-            return ProcessHandle.current().info().command().stream().toList(); // not Linux
-        }
-    }
-
-    /** Hides the values of secret flags, of system properties and of the options of agents, and the logins in URLs. */
-    static List<String> withoutSecrets(List<String> arguments) {
-        List<String> shown = new ArrayList<>();
-        String previous = "";
-        for (String argument : arguments) {
-            shown.add(
-                    previous.matches(SECRET_FLAG)
-                            ? "..."
-                            : argument.replaceFirst(
-                                            "(?s)^(" + SECRET_FLAG + "|-D[^=]*|-(java)?agent[^=]*)=.*", "$1=...")
-                                    .replaceAll("://[^/,]*@", "://...@"));
-            previous = argument;
-        }
-        return shown;
     }
 
     private static JsonObject memory() {

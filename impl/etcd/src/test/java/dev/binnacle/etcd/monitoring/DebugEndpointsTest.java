@@ -41,7 +41,7 @@ class DebugEndpointsTest {
         server = EtcdServer.start(
                 ServerConfig.withDefaults(List.of(TestServer.ANY_PORT)),
                 AuthenticationConfig.defaults(),
-                new MonitoringConfig(true, true, Duration.ofSeconds(9)),
+                new MonitoringConfig(true, true, Duration.ofSeconds(9), List.of("binnacle", "--name=a")),
                 member,
                 new PrometheusRegistry());
     }
@@ -70,7 +70,7 @@ class DebugEndpointsTest {
     void variables_of_the_process_are_json() throws IOException, InterruptedException {
         JsonObject vars = JsonParser.parseString(text("/debug/vars")).getAsJsonObject();
 
-        assertThat(vars.getAsJsonArray("cmdline")).isNotEmpty();
+        assertThat(vars.get("cmdline")).hasToString("[\"binnacle\",\"--name=a\"]");
         assertThat(vars.getAsJsonObject("memstats").get("HeapAlloc").getAsLong())
                 .isPositive();
     }
@@ -100,23 +100,6 @@ class DebugEndpointsTest {
         assertThat(trace.startsWith("FLR")).as("a recording").isTrue();
         assertThat(List.of(System.getenv("PATH"), System.getProperty("java.class.path")))
                 .noneMatch(trace::contains);
-    }
-
-    @Test
-    void the_command_line_has_no_secrets() {
-        List<String> arguments = List.of(
-                "-Daws.secretAccessKey=secret",
-                "-javaagent:a.jar=secret",
-                "--discovery-password",
-                "secret",
-                "-discovery-user=me:secret",
-                "--discovery-endpoints=https://me:secret@a,https://b",
-                "--name",
-                "a");
-
-        assertThat(String.join(" ", RuntimeVars.withoutSecrets(arguments)))
-                .isEqualTo("-Daws.secretAccessKey=... -javaagent:a.jar=... --discovery-password ... -discovery-user=..."
-                        + " --discovery-endpoints=https://...@a,https://b --name a");
     }
 
     @Test

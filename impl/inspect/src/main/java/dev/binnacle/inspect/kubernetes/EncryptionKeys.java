@@ -22,6 +22,7 @@ import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
+import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.Tag;
 import org.yaml.snakeyaml.representer.Representer;
@@ -56,7 +57,11 @@ public final class EncryptionKeys {
                 }
             }
         } catch (YAMLException | IllegalArgumentException e) {
-            throw new IOException(file + " is not a valid EncryptionConfiguration: " + e.getMessage(), e);
+            // The messages of the parser quote the text, which has the keys.
+            throw new IOException(file + " is not a valid EncryptionConfiguration: "
+                    + (e instanceof MarkedYAMLException marked && marked.getProblemMark() != null
+                            ? "line " + (marked.getProblemMark().getLine() + 1) + " is not valid YAML"
+                            : "it is not YAML, or a secret is not base64"));
         }
         if (result.isEmpty()) {
             throw new IOException(file + " has no keys: it must be an EncryptionConfiguration with a provider aescbc,"

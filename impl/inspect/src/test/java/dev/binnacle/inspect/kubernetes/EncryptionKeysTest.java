@@ -107,4 +107,13 @@ class EncryptionKeysTest {
 
         assertThat(EncryptionKeys.read(file).has("aescbc", "2027-01-03")).isTrue();
     }
+
+    @Test
+    void the_message_for_a_broken_configuration_has_no_key(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("broken.yaml"), "resources:\n- secret: m4rker: x\n");
+
+        assertThatThrownBy(() -> EncryptionKeys.read(file))
+                .hasMessageEndingWith("line 2 is not valid YAML")
+                .hasMessageNotContaining("m4rker");
+    }
 }

@@ -139,4 +139,34 @@ class ManifestTest {
                         {"apiVersion": "example.com/v9", "kind": "New",
                          "metadata": {"name": "a"}, "#2": {"#1": "text", "#2": 5}}"""));
     }
+
+    @Test
+    void no_copy_of_a_secret_value_is_shown_wherever_a_tool_has_put_it() {
+        String secret = """
+                {"kind": "Secret", "type": "Opaque", "data": {"token": "m4rker"}, "#7": "m4rker",
+                 "metadata": {"name": "db", "annotations":
+                    {"any.tool/original": "m4rker", "meta.helm.sh/release-name": "shop"}}}""";
+        String bundle = """
+                {"kind": "Bundle", "metadata": {"annotations": {"copy": "m4rker"}},
+                 "spec": {"manifests": [%s], "reference": {"kind": "Secret", "name": "other"}}}""".formatted(secret);
+
+        assertThat(SecretHider.hide(object(secret), null).toString())
+                .contains("any.tool/original", "shop", "db", "Opaque", "token")
+                .doesNotContain("m4rker");
+        assertThat(SecretHider.hide(object(bundle), null).toString())
+                .contains("\"other\"")
+                .doesNotContain("m4rker");
+    }
+
+    @Test
+    void a_value_at_the_key_of_a_secret_is_hidden_although_it_cannot_be_read() {
+        StoredValue damaged = StoredValue.of(new byte[0], "{\"data\": \"m4rker".getBytes(UTF_8), EncryptionKeys.NONE);
+
+        assertThat(SecretHider.hideIfUnreadable("/registry/secrets/shop/db", damaged)
+                        .content()
+                        .toString())
+                .doesNotContain("m4rker");
+        assertThat(SecretHider.hideIfUnreadable("/secrets/of/my/program", damaged))
+                .isSameAs(damaged);
+    }
 }

@@ -17,6 +17,7 @@ import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.runtime.Clock;
 import dev.binnacle.replication.runtime.Worker;
 import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.metrics.MetricFactory;
 import dev.binnacle.store.mvcc.View;
 import java.io.IOException;
@@ -39,6 +40,9 @@ public final class MemberBackup implements BackupSource, StoreObserver {
     /** Nothing → the result of {@link Shipper#report}. */
     private static final PeerRequest<Boolean, byte[]> REPORT =
             new PeerRequest<>(10, PeerRpcCodec.NOTHING, new PeerRequest.Codec<>(bytes -> bytes, bytes -> bytes));
+
+    /** Nothing → 1 if the member has a key for the backup, otherwise 0. */
+    static final PeerRequest<Boolean, Long> HAS_KEY = new PeerRequest<>(41, PeerRpcCodec.NOTHING, PeerRpcCodec.LONG);
 
     private final ChangeJournal journal;
     private final StoreAgent store;
@@ -65,6 +69,9 @@ public final class MemberBackup implements BackupSource, StoreObserver {
             Running started = running;
             callback.accept(started == null ? new byte[0] : started.shipper.report(), null);
         });
+        boolean hasKey =
+                node.config().backup().filter(each -> !each.keyFile().isEmpty()).isPresent();
+        node.peers().serve(HAS_KEY, (nothing, callback) -> callback.accept(hasKey ? 1L : 0L, null));
         published(store.view(), 0);
         store.addObserver(this);
     }
@@ -177,6 +184,24 @@ public final class MemberBackup implements BackupSource, StoreObserver {
             report.complete(new byte[0]);
         }
         return report;
+    }
+
+    @Override
+    public CompletableFuture<Boolean> askPeersForKey() {
+        CompletableFuture<Boolean> any = CompletableFuture.completedFuture(false);
+        for (ClusterMember member : store.view().members()) {
+            if (member.memberId() != node.memberId()) {
+                CompletableFuture<Boolean> answer = new CompletableFuture<>();
+                node.peers()
+                        .request(
+                                member.memberId(),
+                                HAS_KEY,
+                                true,
+                                (has, failure) -> answer.complete(has != null && has == 1));
+                any = any.thenCombine(answer, Boolean::logicalOr);
+            }
+        }
+        return any;
     }
 
     @Override

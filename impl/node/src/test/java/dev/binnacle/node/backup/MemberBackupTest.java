@@ -10,6 +10,7 @@ import dev.binnacle.backup.location.MemoryTarget;
 import dev.binnacle.backup.ship.BackupSource;
 import dev.binnacle.node.BareNode;
 import dev.binnacle.node.fake.FakeEnvironment;
+import dev.binnacle.replication.fake.FakeTransport.SentRequest;
 import dev.binnacle.replication.fake.Members;
 import dev.binnacle.replication.peer.PeerRequest;
 import dev.binnacle.replication.peer.PeerRpcCodec;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,10 +52,15 @@ class MemberBackupTest {
 
     /** Leads, and has written a base. */
     private void ship() {
+        ship(request -> request.answer(MemberBackup.HAS_KEY, 0L));
+    }
+
+    private void ship(Consumer<SentRequest> peers) {
         node.addMembers(Members.voters(1, 2, 3));
         node.lead();
         backup.start(environment.backup.orElseThrow(), environment.random());
         for (int i = 0; i < 10; i++) {
+            node.transport.takeRequests().forEach(peers);
             node.serveReads();
             node.clock.advanceMs(500);
         }
@@ -181,6 +188,20 @@ class MemberBackupTest {
         assertThat(node.receive(REPORT, true).value()).isNotEmpty();
         assertThat(node.context.registry().scrape())
                 .anyMatch(metric -> metric.getMetadata().getName().startsWith("binnacle_backup"));
+    }
+
+    @Test
+    void a_leader_without_a_key_begins_no_backup_if_another_member_has_one() throws IOException {
+        ship(request -> request.answer(MemberBackup.HAS_KEY, 1L));
+
+        assertThat(files()).isEmpty();
+    }
+
+    @Test
+    void members_that_do_not_answer_do_not_hold_up_a_plain_backup() throws IOException {
+        ship(SentRequest::lose);
+
+        assertThat(files()).isNotEmpty();
     }
 
     @ParameterizedTest

@@ -18,6 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RegistryDiscovery {
     private static final Logger LOG = LoggerFactory.getLogger(RegistryDiscovery.class);
+    private static final String ROOT = "/_etcd/registry/";
     private static final long POLL_INTERVAL_MS = 500;
 
     private final RegistryClient registry;
@@ -25,7 +26,7 @@ final class RegistryDiscovery {
 
     RegistryDiscovery(RegistryClient registry, String token) {
         this.registry = registry;
-        this.prefix = "/_etcd/registry/" + token;
+        this.prefix = ROOT + token;
     }
 
     /** Registers this member and waits until all have. */
@@ -55,16 +56,22 @@ final class RegistryDiscovery {
 
     private StartException full(int size) {
         return new StartException("discovery: cluster is full: " + size + " other members have registered under "
-                + prefix + "; do not reuse a token, create a new one");
+                + shown(prefix) + "; do not reuse a token, create a new one");
+    }
+
+    /** Whoever knows the token can enter a member of their own, so messages lack it. */
+    private String shown(String key) {
+        return ROOT + "TOKEN" + key.substring(prefix.length());
     }
 
     private int clusterSize() throws StartException {
         String key = prefix + "/_config/size";
         String size = registry.get(key)
                 .orElseThrow(() -> new StartException("discovery: size key not found: put the number of members into "
-                        + key + " of the discovery service"));
+                        + shown(key) + " of the discovery service"));
         if (!size.strip().matches("[1-9][0-9]{0,3}")) {
-            throw new StartException("discovery: size key is bad: " + key + " is \"" + size + "\", not a number");
+            throw new StartException(
+                    "discovery: size key is bad: " + shown(key) + " is \"" + size + "\", not a number");
         }
         return Integer.parseInt(size.strip());
     }
@@ -82,13 +89,14 @@ final class RegistryDiscovery {
         return keys.contains(key) ? keys.indexOf(key) : keys.size();
     }
 
-    private static Map<String, List<URI>> initialCluster(List<RegisteredValue> members) throws StartException {
+    private Map<String, List<URI>> initialCluster(List<RegisteredValue> members) throws StartException {
         Map<String, List<URI>> initial = new TreeMap<>();
         for (RegisteredValue member : members) {
             for (String part : member.value().strip().split(",", -1)) {
                 String[] pair = part.split("=", 2);
                 if (pair.length < 2) {
-                    throw new StartException("discovery: the value of " + member.key() + " is not name=URL: " + part);
+                    throw new StartException(
+                            "discovery: the value of " + shown(member.key()) + " is not name=URL: " + part);
                 }
                 initial.computeIfAbsent(pair[0], name -> new ArrayList<>()).add(URI.create(pair[1]));
             }

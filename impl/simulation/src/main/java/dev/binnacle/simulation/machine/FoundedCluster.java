@@ -94,7 +94,7 @@ public final class FoundedCluster {
 
     private void install(int size) {
         boolean restores = random.nextBoolean(0.3);
-        boolean hasPassword = !restores && random.nextBoolean(0.4);
+        boolean hasPassword = random.nextBoolean(0.4);
         pods.requireOfServingMembers(view -> !doesBackupObject
                 && !hasOtherData
                 && restores == hasKeyOfBackup(view)
