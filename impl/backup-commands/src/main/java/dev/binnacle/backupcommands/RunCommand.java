@@ -145,9 +145,8 @@ final class RunCommand extends BackupTask {
             while (!stop.await(shipper.round().toMillis(), TimeUnit.MILLISECONDS)) {
                 source.beginOtherHistory(shipper::leaveTimeline);
                 // A target that has lost the timeline may be mounted again, so that is only an error in the log.
-                Optional<RefusedTargetException> refusal = shipper.status()
-                        .refusal()
-                        .filter(each -> each.reason() == RefusedTargetException.Reason.FOREIGN);
+                Optional<RefusedTargetException> refusal =
+                        shipper.status().refusal().filter(each -> each.reason() != RefusedTargetException.Reason.LOST);
                 refusalCount = refusal.isPresent() ? refusalCount + 1 : 0;
                 if (refusal.isPresent() && refusalCount == REFUSALS_MAX) {
                     throw refusal.get();

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         description = "Reads all files, restores into a scratch folder, and compares with the hashes of the cluster.",
         footer = {
             "",
-            "Exit codes: 0 verified; 1 damaged, unreadable, or not written for an hour;",
+            "Exit codes: 0 verified; 1 damaged, unreadable, not written for an hour, or lacking its encryption;",
             "2 a key, a base or a hash is lacking."
         })
 final class VerifyCommand extends BackupTask {
@@ -103,17 +103,38 @@ final class VerifyCommand extends BackupTask {
                 record(folder, result.matches().get(result.matches().size() - 1), err);
             }
         }
-        return printVerdict(isDamaged, silence, remedies, out);
+        return printVerdict(isDamaged, silence, exposed(catalog, timelines, backup.key()), remedies, out);
+    }
+
+    /** The timelines in plain text that follow an encrypted one, or that are the newest although there is a key. */
+    private static List<String> exposed(Catalog catalog, List<TimelineFolder> timelines, BackupKey key)
+            throws IOException {
+        Optional<TimelineFolder> newest = StateFinder.newestTimeline(catalog, System.currentTimeMillis());
+        List<String> names = new ArrayList<>();
+        boolean followsKey = false;
+        for (TimelineFolder folder : catalog.timelines()) {
+            boolean isEncrypted = folder.timeline().keyId() != 0;
+            boolean expectsKey = followsKey || (key.encrypts() && newest.equals(Optional.of(folder)));
+            if (expectsKey && !isEncrypted && timelines.contains(folder)) {
+                names.add(folder.timeline().name());
+            }
+            followsKey |= isEncrypted;
+        }
+        return names;
     }
 
     private static int printVerdict(
-            boolean isDamaged, Optional<String> silence, List<String> remedies, PrintStream out) {
+            boolean isDamaged, Optional<String> silence, List<String> exposed, List<String> remedies, PrintStream out) {
+        if (!exposed.isEmpty()) {
+            out.println("NOT ENCRYPTED: " + String.join(" and ", exposed) + " can be read without a key. Give all"
+                    + " members the key, and delete the files with that name once an encrypted timeline has begun");
+        }
         silence.ifPresent(text -> out.println("ENDED: " + text + ". Check the clocks, and that the members run with"
                 + " this --backup-url. For a backup that has ended on purpose, add --archived"));
         if (isDamaged) {
             out.println("DAMAGED");
         }
-        if (isDamaged || silence.isPresent()) {
+        if (isDamaged || silence.isPresent() || !exposed.isEmpty()) {
             return ExitCodes.FAILURE;
         }
         out.println(remedies.isEmpty() ? "VERIFIED" : "UNKNOWN: " + String.join("; ", remedies));

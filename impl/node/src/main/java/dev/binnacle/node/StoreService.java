@@ -18,6 +18,7 @@ import dev.binnacle.replication.Service;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.runtime.Worker;
 import dev.binnacle.store.StoreResponse;
+import dev.binnacle.store.mvcc.View;
 import dev.binnacle.transport.PeerHttpResponse;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -54,7 +55,7 @@ final class StoreService implements Service {
         this.maintenance = new Maintenance(context, space::quotaBytes);
         this.corruptionChecks = new CorruptionChecks(context);
         this.backup = journal == null ? null : new MemberBackup(context, journal, replica.dataDir());
-        this.rootPassword = new RootPassword(context, environment.random());
+        this.rootPassword = new RootPassword(context.config().auth(), environment.random());
         this.revision = new ProvisionalRevision(context);
         ClusterVersionProposer.register(context, rootPassword, revision);
         environment.addMonitors(context);
@@ -102,12 +103,14 @@ final class StoreService implements Service {
     /** As in etcd, no member is ready before the version of the cluster is decided. */
     @Override
     public boolean isReady() {
-        return !context.store().view().clusterVersion().isEmpty();
+        View view = context.store().view();
+        rootPassword.report(view);
+        return !view.clusterVersion().isEmpty() && rootPassword.allowsServing(view);
     }
 
     @Override
     public boolean mayServeBeforeReady() {
-        return !revision.isDue() && !rootPassword.isDue(context.store().view());
+        return !revision.isDue() && rootPassword.allowsServing(context.store().view());
     }
 
     @Override

@@ -151,6 +151,12 @@ public final class MoveForecast {
                     + " MiB, and would fill the quota; raise --quota-backend-bytes");
         }
         alarms.forEach(this::describe);
+        if (!config.auth().rootPassword().isEmpty()
+                && !estimate.mayHaveAuthentication()
+                && !data.database().clusterVersion().isEmpty()) {
+            obstacles.add("--root-password would not be in force, because authentication is off in this cluster; run"
+                    + " etcdctl auth enable first, or remove that setting");
+        }
         ClientChange.since(data.database().clusterVersion(), estimate.mayHaveAuthentication())
                 .forEach(change -> warnings.add(change.warning()));
         describeMembers(data);
