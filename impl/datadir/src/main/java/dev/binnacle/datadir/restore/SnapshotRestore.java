@@ -19,7 +19,6 @@ import dev.binnacle.statemachine.members.RestoreClock;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.RestoredRevision;
-import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.storage.StorageBackend;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -137,9 +136,8 @@ public final class SnapshotRestore {
             throws IOException {
         Copied copied =
                 bump.followsClock() ? copyProvisionally(contents, backend, bump) : copy(contents, backend, bump);
-        KeySpace keySpace = KeySpace.open(backend, StoreConfig.DEFAULT);
-        keySpace.bootstrap(members);
-        keySpace.markApplied(Math.max(copied.appliedIndex, members.size() + 1L), Math.max(copied.appliedTerm, 1));
+        long index = Math.max(copied.appliedIndex, members.size() + 1L);
+        KeySpace.bootstrapRestored(backend, members, index, Math.max(copied.appliedTerm, 1));
         return copied;
     }
 
