@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Merges the lines of all members into one order. No clock is needed: the lines of each member keep their order, and a
@@ -83,20 +82,16 @@ public final class TraceMerger {
 
     /**
      * On a slow link the transport sends a second heartbeat ahead of the entries. It is the leader's heartbeat with
-     * 0 as previous index and term. Earlier releases also set the commit index and the read round to 0.
+     * 0 as previous index and term.
      */
     private static void addForms(List<String> message, Set<List<String>> sent) {
         sent.add(message);
         if (message.get(0).equals("append-request") && message.get(6).equals("-")) {
-            sent.add(urgentHeartbeat(message, message.get(7), message.get(8)));
-            sent.add(urgentHeartbeat(message, "0", "0"));
+            List<String> urgent = new ArrayList<>(message);
+            urgent.set(4, "0");
+            urgent.set(5, "0");
+            sent.add(urgent);
         }
-    }
-
-    private static List<String> urgentHeartbeat(List<String> heartbeat, String commitIndex, String readRound) {
-        List<String> header = heartbeat.subList(0, 4);
-        return Stream.concat(header.stream(), Stream.of("0", "0", "-", commitIndex, readRound))
-                .toList();
     }
 
     private static boolean canFollow(TraceLine line, Set<List<String>> sent) {

@@ -3,7 +3,6 @@ package dev.binnacle.spec.trace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.binnacle.spec.script.Script;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
@@ -21,22 +20,26 @@ class SavedTextTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void a_trace_is_read_with_or_without_a_mark_and_with_blank_lines(String charset, @TempDir Path folder)
+    void a_trace_is_read_as_its_mark_says_and_with_blank_lines(String charset, @TempDir Path folder)
             throws IOException {
-        for (String mark : List.of("", "\uFEFF")) {
-            Path file = Files.writeString(
-                    folder.resolve("t"), mark + "\r\n" + LINE + " \r\n\r\n", Charset.forName(charset));
+        Path file = Files.writeString(folder.resolve("t"), "\uFEFF\r\n" + LINE + " \r\n\r\n", Charset.forName(charset));
 
-            assertThat(TraceMerger.read(List.of(file)).lines()).containsExactly(TraceLine.parse("t:2", LINE));
-        }
+        assertThat(TraceMerger.read(List.of(file)).lines()).containsExactly(TraceLine.parse("t:2", LINE));
     }
 
     @Test
-    void a_comment_of_a_script_may_have_another_encoding(@TempDir Path folder) throws IOException {
-        Path file =
-                Files.writeString(folder.resolve("s"), "timeout m1 # caf\u00e9\nsettle", StandardCharsets.ISO_8859_1);
+    void a_line_in_another_encoding_is_named(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("s"), "settle\r\ntimeout m1 # caf\u00e9\nsettle", StandardCharsets.ISO_8859_1);
 
-        assertThat(Script.parse(SavedText.read(file)).steps()).hasSize(2);
+        assertThatThrownBy(() -> SavedText.read(file)).hasMessage("line 2 is not UTF-8 text; save the file as UTF-8");
+    }
+
+    @Test
+    void utf_16_without_a_mark_is_refused_with_the_name_of_the_trace(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("t"), LINE, StandardCharsets.UTF_16LE);
+
+        assertThatThrownBy(() -> TraceMerger.read(List.of(file))).hasMessageStartingWith(file + ": line 1 is not UTF-8");
     }
 
     @Test

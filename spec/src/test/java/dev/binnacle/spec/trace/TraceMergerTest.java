@@ -24,10 +24,11 @@ class TraceMergerTest {
 
     @Test
     void a_heartbeat_may_arrive_at_index_0_but_only_with_the_term_and_the_receiver_that_the_leader_gave_it() {
-        assertThat(unsentAfterHeartbeat("3 1 2 0 0 - 0 0")).isEmpty();
-        assertThat(unsentAfterHeartbeat("4 1 2 0 0 - 0 0")).isNotEmpty();
-        assertThat(unsentAfterHeartbeat("3 1 5 0 0 - 0 0")).isNotEmpty();
+        assertThat(unsentAfterHeartbeat("3 1 2 0 0 - 8 4")).isEmpty();
+        assertThat(unsentAfterHeartbeat("4 1 2 0 0 - 8 4")).isNotEmpty();
+        assertThat(unsentAfterHeartbeat("3 1 5 0 0 - 8 4")).isNotEmpty();
         assertThat(unsentAfterHeartbeat("3 1 2 0 0 - 8 0")).isNotEmpty();
+        assertThat(unsentAfterHeartbeat("3 1 2 0 0 - 0 0")).isNotEmpty();
     }
 
     @Test

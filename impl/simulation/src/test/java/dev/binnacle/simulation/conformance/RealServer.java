@@ -130,8 +130,7 @@ final class RealServer implements AutoCloseable {
         if (response.getCreated()) {
             call.hasStartById.put(response.getWatchId(), call.startRevisions.remove() > 0);
         }
-        // Until a watch has read the history, etcd names the store's revision, and Binnacle the one that it has
-        // reached.
+        // Until a watch has read the history, etcd names the store's revision, and Binnacle the watch's own.
         boolean mayDiffer = call.hasStartById.getOrDefault(response.getWatchId(), false)
                 && (response.getCreated() ? !etcdRelease.isEmpty() : response.getCompactRevision() == 0);
         UnaryOperator<Message> compared = mayDiffer ? EtcdDeviations::withoutRevision : UnaryOperator.identity();
