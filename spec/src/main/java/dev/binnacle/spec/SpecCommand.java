@@ -3,6 +3,7 @@ package dev.binnacle.spec;
 import dev.binnacle.cli.ExitCodes;
 import dev.binnacle.cli.Subcommand;
 import dev.binnacle.spec.logic.Conjunct;
+import dev.binnacle.spec.logic.ProofModel;
 import dev.binnacle.spec.proof.Proof;
 import dev.binnacle.spec.proof.ProofMutant;
 import dev.binnacle.spec.proof.ProofReport;
@@ -75,8 +76,8 @@ public final class SpecCommand extends Subcommand {
                 arity = "1..*",
                 paramLabel = "<file>",
                 description = {
-                    "Check traces of cores against the specification: one file for each member, or one with",
-                    "all lines in order. Prints the first line that the specification rejects."
+                    "Check traces of cores against the model of the proof: one file for each member, or one",
+                    "with all lines in order. Prints the first line that the model rejects."
                 })
         private List<Path> traces = List.of();
     }
@@ -110,10 +111,24 @@ public final class SpecCommand extends Subcommand {
             description = "With --trace: require only Raft's rules, and not the habits of Binnacle's core.")
     private boolean isOtherRaft;
 
+    @Option(names = "--tla", description = "With --trace: also replay the trace in Raft.tla, with TLC.")
+    private boolean replaysTla;
+
     private final SpecTables tables = SpecTables.load();
 
     @Override
     public Integer call() {
+        if ((isOtherRaft || replaysTla) && (selection.traces.isEmpty() || isOtherRaft == replaysTla)) {
+            throw usageError("--other-raft and --tla need --trace, and exclude each other");
+        }
+        try {
+            return runSelection();
+        } catch (IllegalArgumentException e) { // a mistake in a trace, or in a file of the proofs
+            throw usageError(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private int runSelection() {
         if (selection.isListing) {
             return list();
         } else if (selection.name != null) {
@@ -272,11 +287,12 @@ public final class SpecCommand extends Subcommand {
     }
 
     private int checkTraces(List<Path> files) {
+        var unused = ProofModel.load("raft"); // reports a mistake in the model before a judge meets it
         try {
             if (isOtherRaft) {
                 return checkOtherTraces(files);
             }
-            TraceCheck.TraceCheckResult result = TraceCheck.check(files, pageFile);
+            TraceCheck.TraceCheckResult result = TraceCheck.check(files, replaysTla, pageFile);
             out().println("spec: " + result.summary());
             if (!result.isAccepted()) {
                 out().println("If this is not a trace of Binnacle, add --other-raft.");
@@ -291,8 +307,6 @@ public final class SpecCommand extends Subcommand {
                             ? "write "
                             : "read ")
                     + e.getMessage());
-        } catch (IllegalArgumentException e) {
-            throw usageError(String.valueOf(e.getMessage()));
         }
     }
 

@@ -63,15 +63,20 @@ public final class TraceCheck {
      * @throws IllegalArgumentException if a file is not a trace
      */
     public static TraceCheckResult check(List<Path> files) throws IOException {
-        return check(files, null);
+        return check(files, true, null);
     }
 
-    /** As {@link #check(List)}, and writes the page of the run unless {@code pageFile} is null. */
-    static TraceCheckResult check(List<Path> files, @Nullable Path pageFile) throws IOException {
+    /**
+     * As {@link #check(List)}, and writes the page of the run unless {@code pageFile} is null.
+     *
+     * @param replaysTla whether {@code Trace.tla} must explain the trace too. That tests the TLA+ modules, which know
+     *     only the shipped rules.
+     */
+    static TraceCheckResult check(List<Path> files, boolean replaysTla, @Nullable Path pageFile) throws IOException {
         TraceMerger.MergedTrace merged = TraceMerger.read(files);
         var page = new TracePage(merged.lines());
         var check = new TraceCheck(merged, id -> "m" + page.numberOf(id));
-        TraceCheckResult result = check.check();
+        TraceCheckResult result = replaysTla ? check.check() : check.play();
         if (pageFile != null) {
             String violation = result.isAccepted() || check.forbidden.isPresent() ? "" : result.rejectedLine();
             Files.writeString(pageFile, page.html(new RunVerdict(violation, RunVerdict.AT_END, check.forbidden)));

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 /**
  * Advances the virtual time of a run until something has happened, and reports a violation if it is late.
  *
- * @param memberStates describes the members in a violation
+ * @param memberStates says in sentences who waits for whom
  */
 record Deadlines(EventQueue events, Supplier<String> memberStates) {
     /** Conditions are tested this often. */
@@ -45,7 +45,7 @@ record Deadlines(EventQueue events, Supplier<String> memberStates) {
         for (Optional<String> failure = pending.get(); failure.isPresent(); failure = pending.get()) {
             if (events.nowMs() >= deadlineMs) {
                 throw new InvariantViolation(
-                        property, failure.get() + " within " + durationMsMax + " ms: " + memberStates.get());
+                        property, failure.get() + " within " + durationMsMax + " ms. " + memberStates.get());
             }
             pass(PROBE_MS);
         }

@@ -90,13 +90,15 @@ record RecordedRun(SimulationResult result, Timeline timeline, Optional<Forbidde
     }
 
     RunPage page() {
-        String skipped =
-                result.skipped().stream().map(line -> "# " + line + "\n").collect(Collectors.joining());
+        String skipped = result.skipped().stream()
+                .map(skip -> "# " + skip.sentence() + "\n")
+                .collect(Collectors.joining());
         return new RunPage(
                 timeline.recorder().events(),
                 timeline::numberOf,
                 verdict(),
-                ScenarioFormat.format(result.scenario()) + skipped);
+                (skipped.isEmpty() ? ScenarioFormat.format(result.scenario()) : ScenarioFile.textOf(result.scenario()))
+                        + skipped);
     }
 
     private static String textOf(ILoggingEvent event) {

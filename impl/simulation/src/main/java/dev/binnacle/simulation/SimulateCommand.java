@@ -9,6 +9,7 @@ import dev.binnacle.simulation.scenario.SimulationScenario;
 import dev.binnacle.spec.adapter.AcceptedRules;
 import dev.binnacle.spec.adapter.CheckReport;
 import dev.binnacle.spec.adapter.RaftCheck;
+import dev.binnacle.spec.logic.ProofModel;
 import dev.binnacle.spec.page.RunPage;
 import dev.binnacle.spec.script.RunSearch;
 import dev.binnacle.spec.script.Script;
@@ -36,8 +37,8 @@ import picocli.CommandLine.Option;
         name = "simulate",
         description = {
             "Runs simulated clusters with random faults and checks the properties of the specification.",
-            "Exits with 0 if every property held, 1 after a violation, 2 for invalid arguments.",
-            "With --raft, 2 also means that the runs decide nothing, and 3 that the adapter has failed."
+            "Exits with 0 if every property held, 1 after a violation, 2 for invalid arguments, or if",
+            "something that you have asked for was not judged. With --raft, 3 means that the adapter has failed."
         },
         footer = {
             "",
@@ -141,6 +142,7 @@ public final class SimulateCommand extends Subcommand {
 
     @Override
     public Integer call() {
+        checkOptions();
         try {
             if (raftCommand != null) {
                 return checkRaft(raftCommand);
@@ -154,6 +156,26 @@ public final class SimulateCommand extends Subcommand {
             return scenarioFile != null ? runScenario(scenarioFile) : runSeeds();
         } catch (IOException e) {
             throw usageError("cannot write " + e.getMessage());
+        }
+    }
+
+    /** An option that is ignored would make the verdict one about something else. */
+    private void checkOptions() {
+        boolean hasSeeds = seed != null || runCountMax != null || minutes != null;
+        if (Stream.of(scenarioFile, scriptName, explorationBounds)
+                                .filter(Objects::nonNull)
+                                .count()
+                        + (hasSeeds ? 1 : 0)
+                > 1) {
+            throw usageError(
+                    "give only one of --scenario, --script, --explore, or the seeds (--seed, --runs, --minutes)");
+        } else if (seedCountMax() < 1 || (minutes != null && minutes < 1)) {
+            throw usageError("--runs and --minutes must be at least 1");
+        }
+        try {
+            var unused = ProofModel.load("raft");
+        } catch (IllegalArgumentException e) {
+            throw usageError(String.valueOf(e.getMessage()));
         }
     }
 
@@ -214,7 +236,11 @@ public final class SimulateCommand extends Subcommand {
             throw usageError(name + ": " + run.impossibleStep());
         }
         run.impossibleStep().lines().forEach(out()::println);
-        return run.hasFailed() ? ExitCodes.FAILURE : ExitCodes.SUCCESS;
+        return exitCodeOf(run.hasFailed(), !run.isIncomplete());
+    }
+
+    private static int exitCodeOf(boolean hasFailed, boolean isJudged) {
+        return hasFailed ? ExitCodes.FAILURE : isJudged ? ExitCodes.SUCCESS : ExitCodes.UNDECIDED;
     }
 
     private <T> T read(Path file, Function<String, T> parser) {
@@ -247,20 +273,28 @@ public final class SimulateCommand extends Subcommand {
                 + (result.violatedProperty().isEmpty()
                         ? ", no violation, " + end
                         : ", " + result.violatedProperty() + " is violated"));
-        return result.violatedProperty().isEmpty() ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
+        if (result.violatedProperty().isEmpty() && !result.isComplete()) {
+            out().println("UNDECIDED: the exploration has reached its limit. Raise --states, or lower the bounds.");
+        }
+        return exitCodeOf(!result.violatedProperty().isEmpty(), result.isComplete());
     }
 
     private int runScenario(Path file) throws IOException {
-        SimulationScenario scenario = read(file, ScenarioFormat::parse);
+        ScenarioFile asked = read(file, ScenarioFile::parse);
+        SimulationScenario scenario = asked.scenario();
         SimulationResult result = Simulation.run(scenario);
         out().println(result.summary());
-        result.skipped().forEach(out()::println);
+        asked.skippedIn(result).forEach(skip -> out().println(skip.sentence()));
+        if (result.isOk() && !asked.isJudgedBy(result)) {
+            out().println("UNDECIDED: the run has left out a part of the scenario. Move or remove that part, or add the"
+                    + " line '" + ScenarioFormat.MAY_SKIP + "' if the run may do without it.");
+        }
         if (!result.isOk() && shrinkRunCountMax != null) {
             return explain(scenario, "seed-" + scenario.seed() + "-shrunk");
         } else if (!result.isOk() || pageFile != null) {
             writePage(scenario, pageFileFor(file.toString()));
         }
-        return result.isOk() ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
+        return exitCodeOf(!result.isOk(), asked.isJudgedBy(result));
     }
 
     /** Runs seeds on all cores, and explains the lowest one that fails. */
@@ -341,7 +375,7 @@ public final class SimulateCommand extends Subcommand {
         recorded.forbidden().ifPresent(step -> out().println("The model forbids a step of it: " + step.reason()));
         Optional<ScriptRun> ofCore = recorded.mayShowUnsafeCore() ? RunSearch.find(out()::println) : Optional.empty();
         SimulationScenario small = ofCore.isPresent() && shrinkRunCountMax == null ? failing : shrink(recorded);
-        Path file = Files.writeString(Path.of(name + ".scenario"), ScenarioFormat.format(small));
+        Path file = Files.writeString(Path.of(name + ".scenario"), ScenarioFile.textOf(small));
         out().println("The scenario has " + small.actions().size() + " actions; replay: ./binnacle simulate --scenario "
                 + file);
         if (ofCore.isPresent()) {

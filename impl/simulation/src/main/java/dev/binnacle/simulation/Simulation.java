@@ -1,6 +1,5 @@
 package dev.binnacle.simulation;
 
-import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.simulation.cluster.SimulatedCluster;
 import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.FoundedCluster;
@@ -28,11 +27,11 @@ import dev.binnacle.statemachine.members.ClusterMember;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * One run: a phase with faults and operations (safety), then a phase without faults in which the cluster must make
@@ -195,6 +194,9 @@ public final class Simulation {
             awaitAgreement();
             checkBackup();
             rest.check();
+            if (scenario.ending() != RunEnding.REST) {
+                skipEnding("a run that compares every response ends at rest");
+            }
             return;
         }
         cluster.clients().startProbing();
@@ -230,11 +232,18 @@ public final class Simulation {
                 && !scenario.config().isPhysical()) {
             cluster.clients().onDisturbance();
             FoundedCluster.run(cluster.machines(), scenario, deadlines::pass);
+        } else if (scenario.ending() == RunEnding.FOUNDING) {
+            skipEnding("the run is physical or has a backup");
         }
         StoryFamily.storyOf(scenario).ifPresent(story -> {
             cluster.clients().onDisturbance();
             StoryPlayer.playAfter(cluster.machines(), story, scenario, deadlines::pass);
         });
+    }
+
+    private void skipEnding(String reason) {
+        String word = scenario.ending().name().toLowerCase(Locale.ROOT).replace('_', '-');
+        timeline().skip(Timeline.Skip.Cause.NO_ENDING, "ending=" + word, reason);
     }
 
     private void checkBackup() {
@@ -280,14 +289,12 @@ public final class Simulation {
             lost.begin(cluster.machines(), random.nextBoolean(0.5) || scenario.ending() == RunEnding.EXPORT);
             deadlines.await("the last member does not serve alone", lost::isRecovered);
             lost.check();
+        } else {
+            skipEnding("every member has had a fault of its disk, or has a slow machine or small queues");
         }
     }
 
     private String memberStates() {
-        return timeline()
-                .withNames(cluster.members().keySet().stream()
-                        .map(machine -> "m" + machine.number() + " "
-                                + machine.raftStatus().map(RaftStatus::toString).orElse("is down"))
-                        .collect(Collectors.joining("; ")));
+        return timeline().withNames(new WaitingMembers(cluster).sentences());
     }
 }

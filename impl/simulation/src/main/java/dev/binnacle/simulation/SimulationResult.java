@@ -1,5 +1,6 @@
 package dev.binnacle.simulation;
 
+import dev.binnacle.simulation.machine.Timeline;
 import dev.binnacle.simulation.scenario.SimulationScenario;
 import dev.binnacle.spec.invariant.InvariantViolation;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param hash equal for equal runs
  * @param endMs virtual time at the end, or at the violation
- * @param skipped one sentence for each action that did not take place
+ * @param skipped what did not take place
  * @param violation null if every property held
  */
 public record SimulationResult(
@@ -19,7 +20,7 @@ public record SimulationResult(
         Statistics statistics,
         long hash,
         long endMs,
-        List<String> skipped,
+        List<Timeline.Skip> skipped,
         @Nullable Throwable violation) {
 
     /**
@@ -45,10 +46,13 @@ public record SimulationResult(
     /** One line with the result and the figures that identify the run. */
     public String summary() {
         String verdict = violation == null ? "holds" : InvariantViolation.describe(violation);
+        long skippedCount = skipped.stream()
+                .filter(skip -> skip.cause() != Timeline.Skip.Cause.NO_ENDING)
+                .count();
         return "seed " + scenario.seed() + ": " + verdict + " (" + statistics.eventCount() + " events, "
                 + statistics.chosenCount() + " entries chosen, " + statistics.electionCount() + " elections, hash "
                 + Long.toHexString(hash) + ")"
-                + (skipped.isEmpty() || !isOk() ? "" : ", but skipped " + skipped.size() + " of its actions");
+                + (skippedCount == 0 || !isOk() ? "" : ", but skipped " + skippedCount + " of its actions");
     }
 
     /** The command that replays the run. */

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.cli.Main;
-import dev.binnacle.simulation.scenario.ScenarioFormat;
 import dev.binnacle.simulation.scenario.SimulationScenario;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -58,8 +57,8 @@ class SimulateCommandTest {
 
     @Test
     void a_scenario_file_replays_its_run(@TempDir Path directory) throws IOException {
-        Path file = Files.writeString(
-                directory.resolve("4.scenario"), ScenarioFormat.format(SimulationScenario.generate(4)));
+        Path file =
+                Files.writeString(directory.resolve("4.scenario"), ScenarioFile.textOf(SimulationScenario.generate(4)));
 
         assertThat(run("--scenario", file.toString())).isZero();
 
@@ -105,7 +104,7 @@ class SimulateCommandTest {
                 at 15000 mend
                 """);
 
-        assertThat(run("--scenario", file.toString())).isZero();
+        assertThat(run("--scenario", file.toString())).isEqualTo(2);
 
         assertThat(out.toString(UTF_8))
                 .contains(
@@ -114,7 +113,55 @@ class SimulateCommandTest {
                         "'at 4000 wipe member=3 what=data-dir down-ms=100', because the simulation destroys data only on a minority",
                         "the member is down",
                         "there is no member m7",
-                        "it comes after faults-ms=5000");
+                        "it comes after faults-ms=5000",
+                        "UNDECIDED: the run has left out a part of the scenario");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "''              | at 4000 put member=1 key=0 lease=0                  | 0",
+                "''              | at 4000 crash member=9 down-ms=100                  | 2",
+                "''              | at 4000 crash member=9 down-ms=100;may-skip         | 0",
+                "ending=founding | ''                                                  | 2",
+                "''              | physical voters=5                                   | 2"
+            })
+    void a_scenario_passes_only_if_the_run_has_left_out_nothing_that_it_asks_for(
+            String ending, String lines, int code, @TempDir Path directory) throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("mine.scenario"),
+                "binnacle-scenario 1\nrun seed=4 faults-ms=5000 " + ending + "\nphysical voters=3\n"
+                        + "at 3900 crash member=1 down-ms=500\n" + lines.replace(';', '\n'));
+
+        assertThat(run("--scenario", file.toString())).isEqualTo(code);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--runs 0 | must be at least 1",
+                "--minutes 0 | must be at least 1",
+                "--script figure-8 --scenario mine | give only one of",
+                "--script figure-8 --runs 5 | give only one of",
+                "--states 3 --explore members=2,terms=1,proposals=0,reads=0,crashes=0,messages=2,pre-vote=no | Raise --states"
+            })
+    void a_check_that_is_left_out_does_not_pass(String arguments, String remedy) {
+        assertThat(run(arguments.split(" ", -1))).isEqualTo(2);
+
+        assertThat(out.toString(UTF_8) + err.toString(UTF_8)).contains(remedy);
+    }
+
+    @Test
+    void a_script_does_not_pass_without_the_recovery_of_the_majority_that_it_names(@TempDir Path directory)
+            throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("mine.script"), "timeout m1\nsettle\nadd-learner m1 m4\nsettle\nrecover m1 m2");
+
+        assertThat(run("--script", file.toString())).isEqualTo(2);
+
+        assertThat(out.toString(UTF_8)).contains("Not judged: line 5", "Write 'recover' without names");
     }
 
     @ParameterizedTest

@@ -177,6 +177,7 @@ final class AdaptedCluster extends DrivenCluster {
         Optional<SentMessage> last = number == 0 ? Optional.empty() : answer.interrupt(number, member.state);
         follow(member, request, answer, false, last.isEmpty());
         if (last.isPresent()) {
+            onInterrupted();
             recorder()
                     .add(
                             RunEvent.Kind.FAULT,

@@ -80,7 +80,8 @@ public final class RaftCheck {
                 Files.writeString(pageFile, run.page().html());
                 lines.add("page: " + pageFile);
             }
-            int decided = run.hasFailed() ? ExitCodes.FAILURE : ExitCodes.SUCCESS;
+            int withoutFailure = run.isIncomplete() ? ExitCodes.UNDECIDED : ExitCodes.SUCCESS;
+            int decided = run.hasFailed() ? ExitCodes.FAILURE : withoutFailure;
             report.add(name, isInvalid || run.isUndecided() ? ExitCodes.UNDECIDED : decided, lines);
         });
     }

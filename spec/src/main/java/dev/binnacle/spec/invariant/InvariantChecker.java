@@ -10,11 +10,15 @@ import dev.binnacle.raft.Output;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.raft.RoleName;
 import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.spec.logic.Formula;
+import dev.binnacle.spec.logic.ProofModel;
+import dev.binnacle.spec.logic.QuorumSize;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
@@ -33,6 +37,13 @@ public final class InvariantChecker {
     private record KnownEntry(Entry entry, long previousTerm) {}
 
     private record VoterTerm(long voterId, long term) {}
+
+    private static final ProofModel RAFT = ProofModel.load("raft");
+
+    /** The kinds of quorums with which the model commits. */
+    private static final List<QuorumSize> COMMIT_QUORUMS = RAFT.vocabulary()
+            .quorumsIn(new Formula.And(
+                    Objects.requireNonNull(RAFT.actions().get("AdvanceCommit")).guards()));
 
     private final LongFunction<? extends @Nullable MemberView> members;
 
@@ -59,9 +70,7 @@ public final class InvariantChecker {
     private Membership membershipBefore = Membership.EMPTY; // at the start of the current step
 
     public InvariantChecker(LongFunction<? extends @Nullable MemberView> members, CheckedInvariants checked) {
-
         this.members = members;
-
         this.checked = checked;
     }
 
@@ -253,7 +262,13 @@ public final class InvariantChecker {
     private void checkConjuncts(MemberView member) {
         MemberConjuncts.violatedBy(member)
                 .ifPresent(name -> reportViolation(
-                        name, nameOf(member) + ": " + member.status() + ", on disk " + member.durableLog()));
+                        name,
+                        nameOf(member) + " has term "
+                                + member.status().hardState().term() + ", commit index "
+                                + member.status().positions().commitIndex() + " and last index "
+                                + member.status().positions().lastIndex() + ", and has applied entry "
+                                + member.status().positions().appliedIndex() + "; its disk has "
+                                + member.durableLog()));
     }
 
     /**
@@ -289,7 +304,7 @@ public final class InvariantChecker {
         }
     }
 
-    /** DurableQuorum: a chosen entry is durable on a majority of the voters that chose it. */
+    /** DurableQuorum: a chosen entry is durable on a quorum of the voters that chose it. */
     private boolean tryChoose(MemberView member, RaftStatus status) {
         long index = chosenIndex() + 1L;
         if (index <= member.referenceLog().baseIndex()
@@ -298,10 +313,10 @@ public final class InvariantChecker {
             return false;
         }
         Entry entry = member.referenceLog().entryAt(index);
-        if (!isOnMajority(entry, membershipBefore) && !isOnMajority(entry, status.membership())) {
+        if (!isOnQuorum(entry, membershipBefore) && !isOnQuorum(entry, status.membership())) {
             reportViolation(
                     "DurableQuorum",
-                    nameOf(member) + " commits " + textOf(entry) + ", which no majority of the voters "
+                    nameOf(member) + " commits " + textOf(entry) + ", which no quorum of the voters "
                             + membershipBefore.voters().stream()
                                     .map(id -> "m" + id)
                                     .collect(Collectors.joining(" ")) + " has on disk");
@@ -322,13 +337,18 @@ public final class InvariantChecker {
         }
     }
 
-    private boolean isOnMajority(Entry entry, Membership membership) {
+    private boolean isOnQuorum(Entry entry, Membership membership) {
         int holderCount = 0;
         for (long voter : membership.voters()) {
             MemberView member = members.apply(voter);
             holderCount += member != null && member.durableLog().holds(entry.index(), entry.term()) ? 1 : 0;
         }
-        return 2 * holderCount > membership.voters().size();
+        for (QuorumSize quorum : COMMIT_QUORUMS) {
+            if (quorum.admits(holderCount, membership.voters().size())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     // ---- votes and acknowledgements ----

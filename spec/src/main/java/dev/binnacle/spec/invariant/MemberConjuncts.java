@@ -3,6 +3,7 @@ package dev.binnacle.spec.invariant;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.raft.RoleName;
+import dev.binnacle.spec.logic.ProofModel;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -40,11 +41,17 @@ final class MemberConjuncts {
                     member -> positions(member).commitIndex()
                             <= member.referenceLog().lastIndex()));
 
+    /** A variation of Raft may drop a conjunct, or replace it by one of another name. */
+    private static final List<MemberConjunct> OF_MODEL = ALL.stream()
+            .filter(conjunct -> ProofModel.load("raft").invariant().stream()
+                    .anyMatch(modelled -> modelled.name().equals(conjunct.name())))
+            .toList();
+
     private MemberConjuncts() {}
 
     /** Returns the name of a conjunct that the member violates. */
     static Optional<String> violatedBy(MemberView member) {
-        for (MemberConjunct conjunct : ALL) {
+        for (MemberConjunct conjunct : OF_MODEL) {
             if (!conjunct.holds().test(member)) {
                 return Optional.of(conjunct.name());
             }

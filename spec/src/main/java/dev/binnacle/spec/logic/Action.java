@@ -35,4 +35,15 @@ public record Action(
         }
         return sentence;
     }
+
+    /** The name of the parameter that the action adds to this column of a relation. */
+    public String parameterFor(String relation, int column) {
+        return updates.stream()
+                .filter(update -> update.isAdding() && update.relation().equals(relation))
+                .map(update -> update.pattern().get(column))
+                .filter(term -> term instanceof Variable variable && parameters.contains(variable))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(name + " must add a parameter to " + relation))
+                .toString();
+    }
 }

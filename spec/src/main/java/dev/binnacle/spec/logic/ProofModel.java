@@ -11,9 +11,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** The content of a proof file: a model, its invariant, the safety properties and runs. */
 public final class ProofModel {
+    private static final Map<String, ProofModel> LOADED = new ConcurrentHashMap<>();
+
     private final Vocabulary vocabulary = new Vocabulary();
     private final Set<String> hidden = new LinkedHashSet<>();
     private final List<Conjunct> axioms = new ArrayList<>();
@@ -28,15 +31,19 @@ public final class ProofModel {
     private ProofModel() {}
 
     public static ProofModel parse(String text) {
-        return parseWithout(text, Set.of());
+        return parseWithout(SExpression.readAll(text), Set.of());
     }
 
     /** Leaves out the conjuncts of the invariant and the safety properties that have these names. */
-    public static ProofModel parseWithout(String text, Set<String> names) {
+    public static ProofModel parseWithout(List<SExpression> declarations, Set<String> names) {
         ProofModel model = new ProofModel();
-        for (SExpression declaration : SExpression.readAll(text)) {
-            if (!model.vocabulary.declare(declaration)) {
-                model.add(declaration);
+        for (SExpression declaration : declarations) {
+            try {
+                if (!model.vocabulary.declare(declaration)) {
+                    model.add(declaration);
+                }
+            } catch (IndexOutOfBoundsException e) {
+                throw declaration.error("a part of this declaration is missing");
             }
         }
         model.invariant.removeIf(conjunct -> names.contains(conjunct.name()));
@@ -44,9 +51,17 @@ public final class ProofModel {
         return model;
     }
 
-    /** Reads the model of a proof, such as "raft". */
+    /**
+     * The model of a proof, such as "raft".
+     *
+     * @throws IllegalArgumentException with the file and the line, if it has a mistake
+     */
     public static ProofModel load(String name) {
-        return parse(read(name + ".proof"));
+        try {
+            return LOADED.computeIfAbsent(name, any -> parse(read(name + ".proof")));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(name + ".proof, " + e.getMessage(), e);
+        }
     }
 
     /** The text of a file of the proofs. */

@@ -30,8 +30,11 @@ public record ProofRun(String name, SExpression world, List<Step> steps) {
             }
             Map<String, Integer> arguments = new LinkedHashMap<>();
             for (int i = 1; i < words.size(); i += 2) {
-                arguments.put(
-                        words.get(i).word(), Integer.parseInt(words.get(i + 1).word()));
+                String parameter = words.get(i).word();
+                if (action.parameters().stream().noneMatch(each -> each.name().equals(parameter))) {
+                    throw step.error(action.name() + " has no parameter " + parameter);
+                }
+                arguments.put(parameter, Integer.parseInt(words.get(i + 1).word()));
             }
             steps.add(new Step(action, arguments, isRefused, step.toString()));
         }

@@ -41,6 +41,7 @@ public final class Vocabulary {
     private final Map<String, Relation> fixed = new LinkedHashMap<>();
     private final Map<String, Relation> relations = new LinkedHashMap<>();
     private final Map<String, Integer> numbers = new LinkedHashMap<>();
+    private final Map<String, QuorumSize> quorumSizes = new LinkedHashMap<>();
     private final Map<String, Definition> definitions = new HashMap<>();
 
     /** Reads a declaration; false if it is not one. */
@@ -57,6 +58,7 @@ public final class Vocabulary {
                 functions.put(
                         rest.get(0).word(), new Function(rest.get(0).word(), sort(rest.get(1)), sort(rest.get(2))));
             case "fixed" -> fixed.put(rest.get(0).word(), relation(rest, false));
+            case "size" -> addSize(declaration);
             case "relation" -> relations.put(rest.get(0).word(), relation(rest, false));
             case "ghost" -> relations.put(rest.get(0).word(), relation(rest, true));
             case "define" -> define(rest.get(0), rest.get(1));
@@ -65,6 +67,15 @@ public final class Vocabulary {
             }
         }
         return true;
+    }
+
+    private void addSize(SExpression declaration) {
+        QuorumSize size = QuorumSize.parse(declaration);
+        Relation relation = fixed.get(size.relation());
+        if (relation == null || !relation.sorts().equals(List.of("quorum", "config"))) {
+            throw declaration.error(size.relation() + " is no fixed relation of a quorum and a config");
+        }
+        quorumSizes.put(size.relation(), size);
     }
 
     private String sort(SExpression name) {
@@ -117,6 +128,19 @@ public final class Vocabulary {
     /** Relations that no action changes. */
     public Map<String, Relation> fixed() {
         return fixed;
+    }
+
+    /** The kinds of quorums, by the names of their relations. */
+    public Map<String, QuorumSize> quorumSizes() {
+        return quorumSizes;
+    }
+
+    /** The kind of each quorum that a formula mentions, in their order. */
+    public List<QuorumSize> quorumsIn(Formula formula) {
+        return formula.all()
+                .map(part -> part instanceof Formula.Fact fact ? quorumSizes.get(fact.relation()) : null)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** Relations that make up the state. */

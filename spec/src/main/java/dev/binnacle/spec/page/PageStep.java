@@ -22,6 +22,9 @@ final class PageStep {
     Map<String, Object> state = Map.of();
     boolean electsLeader;
 
+    /** It proposes a change of the membership that is not refused, or applies one. */
+    boolean changesMembers;
+
     /** The step that sent the message that arrives here, or the request that is answered here. */
     @Nullable
     PageStep source;

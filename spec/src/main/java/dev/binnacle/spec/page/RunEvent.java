@@ -21,10 +21,16 @@ public record RunEvent(Kind kind, long atMs, int member, String text, int link) 
         /** An input at which the core has thrown an exception, in the form of a line. It is not part of the trace. */
         CORE_FAILED,
         FAULT,
+        /** The process of a member ends. The page draws this as a fault. */
+        END,
         REQUEST,
         RESPONSE,
         /** A line of a member's log, or another remark that is no step. */
-        LOG
+        LOG;
+
+        boolean isFault() {
+            return this == FAULT || this == END;
+        }
     }
 
     public boolean isTraced() {

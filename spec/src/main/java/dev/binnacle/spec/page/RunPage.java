@@ -1,11 +1,16 @@
 package dev.binnacle.spec.page;
 
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonSerializer;
 import dev.binnacle.spec.trace.ForbiddenStep;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +28,18 @@ public final class RunPage {
     private static final int STEP_COUNT_MAX = 30_000;
 
     private static final int STEPS_AFTER_VIOLATION_MIN = 1_000;
+
+    /** The keys of each map are sorted, so that equal runs give equal pages. */
+    private static final Gson JSON = new GsonBuilder()
+            .disableHtmlEscaping()
+            .registerTypeHierarchyAdapter(Map.class, (JsonSerializer<Map<?, ?>>) (map, type, context) -> {
+                var object = new JsonObject();
+                map.keySet().stream()
+                        .sorted(Comparator.comparing(Object::toString))
+                        .forEach(key -> object.add(key.toString(), context.serialize(map.get(key))));
+                return object;
+            })
+            .create();
 
     private final TraceWords words;
     private final RunVerdict verdict;
@@ -64,7 +81,7 @@ public final class RunPage {
         this.named = steps.all().stream()
                 .filter(isOfNamedClient.or(step -> step.number == violationNumber || step.number == forbiddenNumber))
                 .toList();
-        this.keySteps = KeySteps.of(steps.all(), named);
+        this.keySteps = KeySteps.of(steps.all(), named, verdict.members());
     }
 
     /**
@@ -130,7 +147,8 @@ public final class RunPage {
                 "steps",
                 rows));
         run.put("firstRepeatedStep", firstRepeatedNumber);
-        return resource("run.html").replace("/*script*/", resource("run.js")).replace("/*run*/", PageJson.of(run));
+        String json = JSON.toJson(run).replace("<", "\\u003c"); // nothing else can end a script element
+        return resource("run.html").replace("/*script*/", resource("run.js")).replace("/*run*/", json);
     }
 
     /** @param states those that have changed since the previous row, by member */
@@ -139,7 +157,7 @@ public final class RunPage {
                 "number",
                 step.number,
                 "kind",
-                step.event.kind().name().toLowerCase(Locale.ROOT),
+                step.event.kind().isFault() ? "fault" : step.event.kind().name().toLowerCase(Locale.ROOT),
                 "ms",
                 step.event.atMs(),
                 "member",

@@ -41,7 +41,7 @@ final class RunSteps {
                     addLine(event, position == shownEvent || isContinued(position));
                 case REQUEST -> addRequest(newStep(event));
                 case RESPONSE -> addResponse(newStep(event));
-                case FAULT -> newStep(event);
+                case FAULT, END -> newStep(event);
                 case LOG -> addRemark(event);
             }
             stepCountAfter[position] = steps.size();
@@ -116,6 +116,11 @@ final class RunSteps {
         }
         step.electsLeader |=
                 line.state().get(0).equals("LEADER") && !member.role().equals("LEADER");
+        boolean asksForChange = line.kind().equals("propose-change")
+                || (line.isReceipt() && line.message().get(0).equals("forwarded-change"));
+        step.changesMembers |= line.outputs().stream()
+                .map(output -> output.get(0))
+                .anyMatch(output -> output.equals("membership") || (asksForChange && output.equals("persist")));
         member.follow(line);
         step.text = sentence.text();
         step.state = member.picture();

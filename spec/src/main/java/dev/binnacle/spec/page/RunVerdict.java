@@ -17,9 +17,20 @@ public record RunVerdict(String violation, int event, Optional<ForbiddenStep> fo
 
     private static final Pattern CLIENT = Pattern.compile("[Cc]lient (\\d{1,9})");
 
+    private static final Pattern MEMBER = Pattern.compile("\\bm(\\d{1,2})\\b");
+
     /** The clients that the violation names. */
     public Set<Integer> clients() {
-        return CLIENT.matcher(violation)
+        return numbersOf(CLIENT);
+    }
+
+    /** The members that the violation names. */
+    Set<Integer> members() {
+        return numbersOf(MEMBER);
+    }
+
+    private Set<Integer> numbersOf(Pattern name) {
+        return name.matcher(violation)
                 .results()
                 .map(match -> Integer.valueOf(match.group(1)))
                 .collect(Collectors.toSet());

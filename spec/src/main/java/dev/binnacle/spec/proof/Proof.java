@@ -1,7 +1,10 @@
 package dev.binnacle.spec.proof;
 
 import dev.binnacle.spec.logic.ProofModel;
+import dev.binnacle.spec.logic.SExpression;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A proof in the resources of this package: {@code NAME.proof} has the model with its invariant,
@@ -36,12 +39,20 @@ public final class Proof {
 
     /** Proves every check, and plays the runs that show that the model allows what it should. */
     public ProofReport prove() {
+        var unused = model(); // so that a mistake in this file is not taken for one in the runs
         return prove(read(".proof"));
     }
 
     /** As {@link #prove()}, with another text of the model. */
     ProofReport prove(String text) {
-        ProofModel model = ProofModel.parse(text + read("-runs.proof"));
+        List<SExpression> declarations = new ArrayList<>(SExpression.readAll(text));
+        ProofModel model;
+        try {
+            declarations.addAll(SExpression.readAll(read("-runs.proof")));
+            model = ProofModel.parseWithout(declarations, Set.of());
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(name + "-runs.proof, " + e.getMessage(), e);
+        }
         List<String> runProblems = VacuityCheck.problemsOf(model);
         ProofReport report = Prover.prove(model, knownPremises());
         return new ProofReport(report.checks(), report.trivialCount(), runProblems, report.durationMs());

@@ -8,11 +8,8 @@ import dev.binnacle.spec.logic.SExpression;
 import dev.binnacle.spec.replay.RunPlayer;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -20,83 +17,80 @@ import java.util.stream.Stream;
  *
  * <pre>
  * (mutant NAME "the mistake"
- *   (replace "text of the model" "other text")
+ *   (drop ACTION guard) (replace ACTION part other...)
  *   (breaks ACTION CONJUNCT)
  *   (alone PROPERTY CONJUNCT...)
  *   (run NAME (world ...) ...))
  * </pre>
  *
- * The proof fails at the action, because it does not keep the conjunct. The run leads from the initial state to the
- * violation of a safety property. The optional {@code alone} claims that the mistake breaks no other property: without
- * these conjuncts, the invariant still proves all others.
+ * {@link ModelEdit} explains the edits. The proof fails at the action, because it does not keep the conjunct. The run
+ * leads from the initial state to the violation of a safety property. The optional {@code alone} claims that the
+ * mistake breaks no other property: without these conjuncts, the invariant still proves all others.
  */
 public final class ProofMutant {
-    private final String name;
-    private final String mistake;
-    private final String changedText;
-    private final List<String> lostFormulas;
-    private final ProofModel model;
-    private final Action action;
-    private final Conjunct conjunct;
-    private final ProofRun run;
+    /** The model with the mistake, and what the mutant names in it. */
+    private record Planted(
+            List<SExpression> declarations, ProofModel model, Action action, Conjunct conjunct, ProofRun run) {}
 
-    private ProofMutant(SExpression declaration, String original) {
-        List<SExpression> parts = declaration.rest();
-        this.name = parts.get(0).word();
-        this.mistake = parts.get(1).word();
-        String text = original;
-        for (SExpression part : clauses(parts, "replace")) {
-            text = replace(text, part.rest().get(0).word(), part.rest().get(1).word());
-        }
-        this.changedText = text;
-        this.lostFormulas = clauses(parts, "alone").stream()
-                .flatMap(clause -> clause.rest().stream())
-                .map(SExpression::word)
-                .toList();
-        this.model = ProofModel.parse(text);
-        List<SExpression> broken = clauses(parts, "breaks").get(0).rest();
-        this.action = Objects.requireNonNull(model.actions().get(broken.get(0).word()), name);
-        String conjunctName = broken.get(1).word();
-        this.conjunct = Stream.concat(model.invariant().stream(), action.lemmas().stream())
-                .filter(each -> each.name().equals(conjunctName))
-                .findFirst()
-                .orElseThrow(() -> broken.get(1).error("unknown conjunct " + conjunctName));
-        this.run = ProofRun.parse(parts.get(parts.size() - 1), model);
+    private final List<SExpression> parts;
+    private final List<SExpression> original;
+
+    private ProofMutant(SExpression declaration, List<SExpression> original) {
+        this.parts = declaration.rest();
+        this.original = original;
     }
 
-    private static List<SExpression> clauses(List<SExpression> parts, String head) {
-        return parts.stream().filter(part -> part.startsWith(head)).toList();
-    }
-
-    /** Reads the mutants of a model. */
+    /** Reads the mutants of a model. Each is planted only when it is used, so one that is outdated stops no other. */
     static List<ProofMutant> parseAll(String text, String model) {
+        List<SExpression> original = SExpression.readAll(model);
         return SExpression.readAll(text).stream()
-                .map(declaration -> new ProofMutant(declaration, model))
+                .map(declaration -> new ProofMutant(declaration, original))
                 .toList();
     }
 
-    private String replace(String text, String replaced, String replacement) {
-        // Matches the text with any line breaks.
-        String words =
-                Stream.of(replaced.strip().split("\\s+")).map(Pattern::quote).collect(Collectors.joining("\\s+"));
-        Matcher place = Pattern.compile(words).matcher(text);
-        if (!place.find()) {
-            throw new IllegalStateException(name + ": not in the model: " + replaced);
+    /** @throws IllegalArgumentException if the mutant does not fit the model */
+    private Planted plant() {
+        try {
+            List<SExpression> declarations = original;
+            for (SExpression part : parts) {
+                declarations = ModelEdit.isEdit(part) ? ModelEdit.parse(part).applyTo(declarations) : declarations;
+            }
+            ProofModel model = ProofModel.parseWithout(declarations, Set.of());
+            List<SExpression> broken = clause("breaks");
+            Action action = Optional.ofNullable(
+                            model.actions().get(broken.get(0).word()))
+                    .orElseThrow(() -> broken.get(0).error("unknown action " + broken.get(0)));
+            Conjunct conjunct = Stream.concat(model.invariant().stream(), action.lemmas().stream())
+                    .filter(each -> each.name().equals(broken.get(1).word()))
+                    .findFirst()
+                    .orElseThrow(() -> broken.get(1).error("unknown conjunct " + broken.get(1)));
+            return new Planted(
+                    declarations, model, action, conjunct, ProofRun.parse(parts.get(parts.size() - 1), model));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(
+                    "the mutant " + name() + " does not fit the model; change it in the file of the mutants, "
+                            + e.getMessage(),
+                    e);
         }
-        return place.replaceAll(Matcher.quoteReplacement(replacement));
+    }
+
+    private List<SExpression> clause(String head) {
+        return parts.stream()
+                .filter(part -> part.startsWith(head))
+                .flatMap(part -> part.rest().stream())
+                .toList();
+    }
+
+    private List<String> lostFormulas() {
+        return clause("alone").stream().map(SExpression::word).toList();
     }
 
     public String name() {
-        return name;
+        return parts.get(0).word();
     }
 
     public String mistake() {
-        return mistake;
-    }
-
-    /** What the proof fails at, as {@code ACTION/CONJUNCT}. */
-    public String brokenCheck() {
-        return action.name() + "/" + conjunct.name();
+        return parts.get(1).word();
     }
 
     /**
@@ -105,10 +99,12 @@ public final class ProofMutant {
      * @param finder of the original model, which has the same invariant
      */
     String counterexample(CounterexampleFinder finder) {
-        String description = finder.describe(action, conjunct);
+        Planted planted = plant();
+        String description = finder.describe(planted.action(), planted.conjunct());
         if (description.isEmpty()) { // the mistake may be in the axioms
-            try (SmallCluster cluster = new SmallCluster(model, run.world())) {
-                return cluster.describe(action, conjunct);
+            try (SmallCluster cluster =
+                    new SmallCluster(planted.model(), planted.run().world())) {
+                return cluster.describe(planted.action(), planted.conjunct());
             }
         }
         return description;
@@ -116,29 +112,41 @@ public final class ProofMutant {
 
     /** Whether the mutant claims to break this safety property, and no other. */
     boolean claimsToBreakOnly(String property) {
-        return lostFormulas.indexOf(property) == 0;
+        return lostFormulas().indexOf(property) == 0;
     }
 
     /** The changed model, with the formulas that it claims to keep. */
     ProofModel remainder() {
-        return ProofModel.parseWithout(changedText, Set.copyOf(lostFormulas));
+        return ProofModel.parseWithout(plant().declarations(), Set.copyOf(lostFormulas()));
     }
 
     /** Plays the mutant's run, until a safety property is violated. */
     public RunPlayer.RunResult play() {
-        return RunPlayer.play(model, run, model.safety());
+        Planted planted = plant();
+        return RunPlayer.play(planted.model(), planted.run(), planted.model().safety());
     }
 
-    /** The counterexample to the proof, and the run, for readers. */
+    /**
+     * The counterexample to the proof, and the run, for readers.
+     *
+     * @throws IllegalArgumentException if the mutant does not fit the model, or its run does no harm there
+     */
     public String explain() {
-        StringBuilder text = new StringBuilder(name + ": " + mistake + "\n\n");
-        try (CounterexampleFinder finder = new CounterexampleFinder(model)) {
+        Planted planted = plant();
+        RunPlayer.RunResult result = play();
+        if (!result.problem().startsWith("violates ")) {
+            throw new IllegalArgumentException("the run of the mutant " + name() + " does not fit the model: "
+                    + (result.isAsExpected() ? "it violates no property" : result.problem())
+                    + "; change it in the file of the mutants, line "
+                    + parts.get(parts.size() - 1).line());
+        }
+        StringBuilder text = new StringBuilder(name() + ": " + mistake() + "\n\n");
+        try (CounterexampleFinder finder = new CounterexampleFinder(planted.model())) {
             text.append("The proof fails at ")
-                    .append(brokenCheck())
+                    .append(planted.action().name() + "/" + planted.conjunct().name())
                     .append(":\n")
                     .append(counterexample(finder));
         }
-        RunPlayer.RunResult result = play();
         text.append("\nA run from the initial state, which ")
                 .append(result.problem())
                 .append(":\n");

@@ -27,6 +27,8 @@ import dev.binnacle.spec.bytecode.Program;
 import dev.binnacle.spec.bytecode.State;
 import dev.binnacle.spec.bytecode.UnknownCodeException;
 import dev.binnacle.spec.bytecode.Value;
+import dev.binnacle.spec.logic.ProofModel;
+import dev.binnacle.spec.logic.QuorumSize;
 import dev.binnacle.spec.logic.SExpression;
 import dev.binnacle.spec.smt.Expr;
 import dev.binnacle.spec.smt.Exprs;
@@ -37,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.objectweb.asm.Type;
 
 /** Turns the expressions of {@code core.proof} into formulas about a state of the executor. */
@@ -72,8 +75,13 @@ final class Evaluator {
             return path(word, scope);
         }
         List<SExpression> rest = expression.rest();
+        QuorumSize quorum = specification.model().vocabulary().quorumSizes().get(expression.head());
+        if (quorum != null) { // (quorumOf (variable voters) body)
+            return plain(isQuorum(quorum, rest, scope));
+        }
         return switch (expression.head()) {
-            case "and", "or", "not", "=>", "iff", "if", "forall", "forall-below", "count-reaches", "majority" ->
+            case "must-intersect" -> plain(mustIntersect(rest, scope));
+            case "and", "or", "not", "=>", "iff", "if", "forall", "forall-below", "count-reaches" ->
                 plain(logic(expression, scope));
             case "=", "!=", "<", "<=", "+", "-", "*", "min", "max" -> plain(arithmetic(expression, scope));
             case "count" -> plain(count(forEachBelow(rest.get(0), rest.get(1), scope.signed(0))));
@@ -250,12 +258,8 @@ final class Evaluator {
             }
             case "forall-below" -> // (forall-below (variable constant) body)
                 and(forEachBelow(rest.get(0), last, scope));
-            case "count-reaches" -> // (count-reaches number (variable constant) body)
+            default -> // (count-reaches number (variable constant) body)
                 atMost(integer(rest.get(0), scope), count(forEachBelow(rest.get(1), last, scope)));
-            default -> // (majority (variable voters) body)
-                isMajority(
-                        integer(rest.get(0).rest().get(0), scope),
-                        id -> formula(last, scope.with(rest.get(0).head(), id)));
         };
     }
 
@@ -273,14 +277,39 @@ final class Evaluator {
                 .toList();
     }
 
-    /** Whether more than half of the ids in a list satisfy a condition. */
-    Expr isMajority(Expr voters, UnaryOperator<Expr> condition) {
+    /**
+     * {@code (must-intersect (variable voters) body (variable voters) body)}: the two sets are quorums of such kinds as
+     * an axiom of the model relates to each other.
+     */
+    private Expr mustIntersect(List<SExpression> sets, Scope scope) {
+        ProofModel model = specification.model();
+        return or(model.axioms().stream()
+                .map(axiom -> model.vocabulary().quorumsIn(axiom.formula()))
+                .filter(kinds -> kinds.size() == 2)
+                .flatMap(kinds -> Stream.of(kinds, List.of(kinds.get(1), kinds.get(0))))
+                .distinct()
+                .map(kinds -> and(
+                        isQuorum(kinds.get(0), sets.subList(0, 2), scope),
+                        isQuorum(kinds.get(1), sets.subList(2, 4), scope)))
+                .toList());
+    }
+
+    /** @param set a variable with the list of voters, and the condition on that variable */
+    private Expr isQuorum(QuorumSize kind, List<SExpression> set, Scope scope) {
+        Expr voters = integer(set.get(0).rest().get(0), scope);
+        return isQuorum(
+                kind, voters, id -> formula(set.get(1), scope.with(set.get(0).head(), id)), scope);
+    }
+
+    /** Whether the ids in a list that satisfy a condition are enough for a quorum of this kind. */
+    Expr isQuorum(QuorumSize kind, Expr voters, UnaryOperator<Expr> condition, Scope scope) {
         Library library = executor.library();
         Expr size = library.sizeOf(voters);
         List<Expr> counted = IntStream.range(0, voterCountMax)
                 .mapToObj(i -> and(
                         less(number(i), size), condition.apply(library.unbox(library.elementOf(voters, number(i))))))
                 .toList();
-        return less(size, times(count(counted), 2));
+        return formula(
+                kind.condition(), scope.withNames(Map.of("voters", plain(size), "members", plain(count(counted)))));
     }
 }

@@ -11,6 +11,7 @@ import static dev.binnacle.spec.smt.Exprs.or;
 
 import dev.binnacle.spec.bytecode.Value;
 import dev.binnacle.spec.logic.Formula;
+import dev.binnacle.spec.logic.QuorumSize;
 import dev.binnacle.spec.logic.SExpression;
 import dev.binnacle.spec.logic.Term;
 import dev.binnacle.spec.logic.Vocabulary;
@@ -26,7 +27,7 @@ final class ModelFormulas {
     private final Evaluator evaluator;
     private final Vocabulary vocabulary;
 
-    /** What stands for the facts "member" and "quorumOf" of an action's quorum: a condition on the id of a voter. */
+    /** What stands for the quorum of an action: a condition on the id of a voter. */
     private final UnaryOperator<Expr> isInQuorum;
 
     ModelFormulas(Specification specification, Evaluator evaluator, UnaryOperator<Expr> isInQuorum) {
@@ -97,21 +98,18 @@ final class ModelFormulas {
     }
 
     private Expr fact(Formula.Fact fact, Scope scope) {
-        return switch (fact.relation()) {
-            case "member" -> isInQuorum.apply(of(fact.arguments().get(0), scope));
-            case "quorumOf" -> {
-                List<Value> config = List.of(Evaluator.plain(of(fact.arguments().get(1), scope)));
-                yield evaluator.isMajority(
-                        evaluator.call("votersOf", config, scope).expr(), isInQuorum);
-            }
-            default ->
-                holds(
-                        fact.relation(),
-                        columnsOf(fact.relation(), fact.arguments()).stream()
-                                .map(term -> of(term, scope))
-                                .toList(),
-                        scope);
-        };
+        QuorumSize quorum = vocabulary.quorumSizes().get(fact.relation());
+        if (quorum != null) {
+            List<Value> config = List.of(Evaluator.plain(of(fact.arguments().get(1), scope)));
+            return evaluator.isQuorum(
+                    quorum, evaluator.call("votersOf", config, scope).expr(), isInQuorum, scope);
+        } else if (fact.relation().equals("member")) {
+            return isInQuorum.apply(of(fact.arguments().get(0), scope));
+        }
+        List<Expr> columns = columnsOf(fact.relation(), fact.arguments()).stream()
+                .map(term -> of(term, scope))
+                .toList();
+        return holds(fact.relation(), columns, scope);
     }
 
     /** Without the ghost columns, and for the state of a server without the server, which must be this one. */

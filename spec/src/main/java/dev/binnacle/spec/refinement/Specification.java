@@ -43,7 +43,13 @@ final class Specification {
     Specification(UnaryOperator<String> texts, ProofModel model, Program program) {
         this.model = model;
         this.program = program;
-        FILES.forEach(file -> SExpression.readAll(texts.apply(file)).forEach(declaration -> add(declaration, file)));
+        for (String file : FILES) {
+            try {
+                SExpression.readAll(texts.apply(file)).forEach(declaration -> add(declaration, file));
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException(file + ", " + e.getMessage(), e);
+            }
+        }
         OTHER_KINDS.stream()
                 .flatMap(kind -> all(kind).stream())
                 .flatMap(Specification::withParts)

@@ -1,10 +1,11 @@
 package dev.binnacle.spec.replay;
 
+import dev.binnacle.spec.logic.QuorumSize;
 import dev.binnacle.spec.replay.FactTable.Fact;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Numbers the configurations of a cluster, and defines their quorums: the smallest majorities of their voters. */
+/** Numbers the configurations of a cluster, and defines their quorums: the smallest ones that the model admits. */
 final class Configurations {
     private final Interpretation interpretation;
     private final List<int[]> voters = new ArrayList<>();
@@ -22,10 +23,12 @@ final class Configurations {
         for (int earlier = 0; earlier < config - 1; earlier++) {
             interpretation.facts("notAdjacent").add(new Fact(earlier, config));
         }
-        int majority = newVoters.length / 2 + 1;
-        for (int subset = 0; subset < 1 << newVoters.length; subset++) {
-            if (Integer.bitCount(subset) == majority) {
-                addQuorum(config, newVoters, subset);
+        for (QuorumSize size : interpretation.vocabulary().quorumSizes().values()) {
+            int memberCount = size.smallestAmong(newVoters.length);
+            for (int subset = 0; subset < 1 << newVoters.length && newVoters.length > 0; subset++) {
+                if (Integer.bitCount(subset) == memberCount) {
+                    addQuorum(size.relation(), config, newVoters, subset);
+                }
             }
         }
         for (int voter : newVoters) {
@@ -33,8 +36,8 @@ final class Configurations {
         }
     }
 
-    private void addQuorum(int config, int[] members, int subset) {
-        interpretation.facts("quorumOf").add(new Fact(quorumCount, config));
+    private void addQuorum(String relation, int config, int[] members, int subset) {
+        interpretation.facts(relation).add(new Fact(quorumCount, config));
         for (int i = 0; i < members.length; i++) {
             if ((subset >> i & 1) == 1) {
                 interpretation.facts("member").add(new Fact(members[i], quorumCount));

@@ -74,7 +74,7 @@ public final class Interpretation {
         return interpretation;
     }
 
-    private void complete(Vocabulary.Function function) {
+    void complete(Vocabulary.Function function) {
         Values values = function(function.name());
         while (values.count < size(function.argumentSort())) {
             values.add(0);

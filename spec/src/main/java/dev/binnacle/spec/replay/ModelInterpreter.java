@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Takes steps of a model with concrete values. It shares only the parsed file with the solver. */
 public final class ModelInterpreter {
@@ -104,22 +105,33 @@ public final class ModelInterpreter {
 
     /** Takes a step. Parameters without an argument are found. Returns false if the action is not possible. */
     boolean take(String name, Map<String, Integer> arguments) {
+        return take(name, arguments, null);
+    }
+
+    /** @param lowest the parameter that gets the lowest value that the guards allow, if any */
+    boolean take(String name, Map<String, Integer> arguments, @Nullable String lowest) {
         Action action = Objects.requireNonNull(model.actions().get(name), name);
         Query search = searches.computeIfAbsent(
                 new StepKey(name, arguments.keySet()), key -> compile(action, arguments.keySet()));
         int[] given = new int[arguments.size()];
         int[] parameters = new int[action.parameters().size()];
         arguments.forEach((parameter, value) -> given[search.position(variable(action, parameter))] = value);
-        boolean isPossible = search.find(
+        int ranked = lowest == null ? -1 : search.position(variable(action, lowest));
+        int[] lowestRank = {Integer.MAX_VALUE};
+        search.find(
                 state,
                 values -> {
-                    for (int i = 0; i < parameters.length; i++) {
-                        parameters[i] =
-                                values[search.position(action.parameters().get(i))];
+                    int rank = ranked < 0 ? 0 : values[ranked];
+                    if (rank < lowestRank[0]) {
+                        lowestRank[0] = rank;
+                        Arrays.setAll(
+                                parameters,
+                                i -> values[search.position(action.parameters().get(i))]);
                     }
-                    return true;
+                    return rank == 0;
                 },
                 given);
+        boolean isPossible = lowestRank[0] < Integer.MAX_VALUE;
         if (isPossible) {
             update(updates.computeIfAbsent(name, key -> compile(action.updates(), action.parameters())), parameters);
             parametersOfLastStep = Arrays.stream(parameters).boxed().toList();

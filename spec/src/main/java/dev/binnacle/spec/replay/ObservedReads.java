@@ -7,17 +7,14 @@ import java.util.Map;
 
 /**
  * The reads of an observed run. Libraries confirm a leader in many ways, so the model completes each read as early
- * as it can. An answer must come no earlier, and must have no lower index.
+ * as it can, and at the lowest index. An answer must come no earlier, and must have no lower index.
  */
 final class ObservedReads {
-    /** @param index {@link TracedModel#NONE} if it is the commit index at the end of the round */
-    private record Round(int number, int index) {}
-
     private record Start(int term, String action) {}
 
     private final TracedModel model;
     private final int serverCount;
-    private final Map<String, Map<Start, Round>> waiting = new LinkedHashMap<>();
+    private final Map<String, Map<Start, Integer>> waiting = new LinkedHashMap<>();
     private final Map<String, Integer> completedAt = new HashMap<>();
     private int roundCount;
 
@@ -43,27 +40,30 @@ final class ObservedReads {
         }
     }
 
-    private boolean completes(int leader, String action, Map.Entry<String, Map<Start, Round>> read) {
+    private boolean completes(int leader, String action, Map.Entry<String, Map<Start, Integer>> read) {
         var start = new Start(model.termOf(leader), action);
         boolean isAsked = action.equals("AskForReadIndex");
         model.world().state().setSize("read", roundCount + 1);
-        if (!read.getValue().containsKey(start) && model.take(action, "s", leader, "d", roundCount)) {
-            read.getValue().put(start, new Round(roundCount++, isAsked ? TracedModel.NONE : model.commitOf(leader)));
+        if (!read.getValue().containsKey(start)
+                && (isAsked
+                        ? model.take(action, "s", leader, "d", roundCount)
+                        : model.takeAtLowestIndex(action, leader, roundCount) != TracedModel.NONE)) {
+            read.getValue().put(start, roundCount++);
         }
-        Round round = read.getValue().get(start);
+        Integer round = read.getValue().get(start);
         if (round == null) {
             return false;
         }
         for (int server = 0; server < serverCount; server++) {
-            if (model.termOf(server) == start.term() && !model.holds("ackRound", round.number(), server)) {
-                model.take("ReceiveRound", "s", server, "d", round.number());
+            if (model.termOf(server) == start.term() && !model.holds("ackRound", round, server)) {
+                model.take("ReceiveRound", "s", server, "d", round);
             }
         }
-        boolean isComplete = model.take(isAsked ? "FinishAskedRead" : "FinishRead", "s", leader, "d", round.number());
-        if (isComplete) {
-            completedAt.put(read.getKey(), isAsked ? model.commitOf(leader) : round.index());
+        int index = model.takeAtLowestIndex(isAsked ? "FinishAskedRead" : "FinishRead", leader, round);
+        if (index != TracedModel.NONE) {
+            completedAt.put(read.getKey(), index);
         }
-        return isComplete;
+        return index != TracedModel.NONE;
     }
 
     void answer(ObservedMember member, Deed.AnswerRead read) {
@@ -72,8 +72,7 @@ final class ObservedReads {
         if (index == null || member.at(read.index()) < index) {
             throw member.forbidden(
                     "answers a read at index " + read.index(),
-                    "A read needs the commit index of a leader that has committed an entry of its own term,"
-                            + " and whose term a majority confirms after the read began.");
+                    GuardSentences.of("RequestRead", "_").orElse(""));
         }
     }
 }

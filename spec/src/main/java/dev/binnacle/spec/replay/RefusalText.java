@@ -92,8 +92,7 @@ final class RefusalText {
             case "change", "recover-config" ->
                 "uses wrong voters. They must follow from the applied entries, each of which adds or removes at most one.";
             case "finish-read" ->
-                "answers a read at index " + step.argument(0)
-                        + ". A read must use the commit index that the leader had when its round began.";
+                "answers a read at index " + step.argument(0) + ". A read has the index of a round that is still open.";
             case "answer-read", "finish-asked-read", "read-without-reply" ->
                 "answers a read without the reply to a request that it sent after the read began.";
             case "receive-round" -> "confirms a round of reads that the leader of its term has not begun.";

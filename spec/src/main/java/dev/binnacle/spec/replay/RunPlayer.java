@@ -5,6 +5,8 @@ import dev.binnacle.spec.logic.ProofModel;
 import dev.binnacle.spec.logic.ProofRun;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Plays the runs of a proof file. */
 public final class RunPlayer {
@@ -26,10 +28,9 @@ public final class RunPlayer {
     /** Plays a run until a step is not as expected, or a property does not hold after it. */
     public static RunResult play(ProofModel model, ProofRun run, List<Conjunct> properties) {
         Interpretation interpretation = Interpretation.parse(model.vocabulary(), run.world());
-        for (Conjunct axiom : model.axioms()) {
-            if (Query.violations(model.vocabulary(), axiom.formula()).find(interpretation, found -> true)) {
-                return new RunResult(run.name(), List.of(), List.of(), "its values contradict axiom " + axiom.name());
-            }
+        Optional<String> axiom = falseAxiom(model, interpretation);
+        if (axiom.isPresent()) {
+            return new RunResult(run.name(), List.of(), List.of(), "its values contradict axiom " + axiom.get());
         }
         ModelInterpreter interpreter = new ModelInterpreter(model, interpretation);
         ValueNames names = new ValueNames(interpretation);
@@ -56,5 +57,21 @@ public final class RunPlayer {
         List<Conjunct> all = new ArrayList<>(model.safety());
         all.addAll(model.invariant());
         return play(model, run, all);
+    }
+
+    /** The first axiom that is false in a cluster that has this many voters for ever. */
+    public static Optional<String> falseAxiom(ProofModel model, int voterCount) {
+        var interpretation = new Interpretation(model.vocabulary());
+        new Configurations(interpretation).add(IntStream.range(0, voterCount).toArray());
+        model.vocabulary().functions().values().forEach(interpretation::complete);
+        return falseAxiom(model, interpretation);
+    }
+
+    private static Optional<String> falseAxiom(ProofModel model, Interpretation interpretation) {
+        return model.axioms().stream()
+                .filter(axiom ->
+                        Query.violations(model.vocabulary(), axiom.formula()).find(interpretation, found -> true))
+                .map(Conjunct::name)
+                .findFirst();
     }
 }

@@ -1,11 +1,8 @@
 package dev.binnacle.spec.replay;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -28,19 +25,13 @@ public final class TracePlayer {
      */
     public record Refusal(int position, String reason) {}
 
-    /** A read, or a round of requests without one. */
-    private record Read(int number, int index, Set<Integer> servers) {}
-
     private final List<TraceStep> steps;
     private final TraceWorld world;
     private final TracedModel model;
     private final TraceDisks disks;
-    private final Map<Integer, List<Read>> readsByTerm = new HashMap<>();
-    private final Map<Integer, Integer> readOfRequest = new HashMap<>();
-    private final Map<Integer, Integer> newestReadAtIndex = new HashMap<>(); // of the completed reads
+    private final TraceRounds reads;
     private final Set<Integer> joining = new HashSet<>(); // they have no log before their first snapshot
     private final Set<Integer> restoring = new HashSet<>();
-    private int readCount;
     private int position;
     private String remark = ""; // explains why the rest of the current line may be refused
 
@@ -49,6 +40,7 @@ public final class TracePlayer {
         this.world = new TraceWorld(TracedModel.RAFT, steps, serverCount);
         this.model = new TracedModel(world);
         this.disks = new TraceDisks(this.model, steps, serverCount);
+        this.reads = new TraceRounds(this.model, steps);
     }
 
     /**
@@ -103,13 +95,13 @@ public final class TracePlayer {
             case "commit" -> advanceCommit(server, world.indexOf(step.argument(0)));
             case "apply" -> apply(server, step.argument(0), step.argument(1));
             case "change", "recover-config" -> changeConfiguration(step);
-            case "start-read" -> startRead(server);
-            case "receive-round" -> receiveRound(server, step.argument(0));
-            case "finish-read" -> finishRead(server, world.indexOf(step.argument(0)));
-            case "request-read" -> requestRead("RequestRead", server, step.argument(0));
-            case "ask-read" -> requestRead("AskForReadIndex", server, step.argument(0));
-            case "finish-asked-read" -> finishAskedRead(server, step.argument(0), world.indexOf(step.argument(1)));
-            case "answer-read" -> answerRead(server, step.argument(0), world.indexOf(step.argument(1)));
+            case "start-read" -> reads.start(server, position);
+            case "receive-round" -> reads.confirm(server, step.argument(0));
+            case "finish-read" -> reads.finish(server, world.indexOf(step.argument(0)));
+            case "request-read" -> reads.request("RequestRead", server, step.argument(0));
+            case "ask-read" -> reads.request("AskForReadIndex", server, step.argument(0));
+            case "finish-asked-read" -> reads.finishAsked(server, step.argument(0), world.indexOf(step.argument(1)));
+            case "answer-read" -> reads.answer(server, step.argument(0), world.indexOf(step.argument(1)));
             case "restore" -> restoring.add(server);
             case "restore-failed" -> restoring.remove(server);
             case "restored" -> restoreSnapshot(server, world.indexOf(step.argument(0)));
@@ -142,10 +134,10 @@ public final class TracePlayer {
         return model.take("BecomeCandidate", "s", server, "u", model.termOf(server) + 1);
     }
 
+    /** The model lets a new leader append any number of entries, so the state after the line says how many. */
     private boolean becomeLeader(int server) {
-        boolean isElected = model.take("BecomeLeader", "s", server);
-        remark = isElected ? " A new leader appends one empty entry of its term." : "";
-        return isElected && append(server, false);
+        return model.take("BecomeLeader", "s", server)
+                && appendAll(server, indexAfterLine(server, 4) - model.lastIndexOf(server));
     }
 
     private boolean grantVote(int server, int candidate, int lastIndex) {
@@ -226,11 +218,15 @@ public final class TracePlayer {
 
     /** The commit index of the member at the end of the current line. */
     private int commitAfterLine(int server) {
+        return indexAfterLine(server, 3);
+    }
+
+    private int indexAfterLine(int server, int field) {
         int end = position;
         while (!steps.get(end).action().equals("state")) {
             end++;
         }
-        return steps.get(end).server() == server ? world.indexOf(steps.get(end).argument(3)) : 0;
+        return steps.get(end).server() == server ? world.indexOf(steps.get(end).argument(field)) : 0;
     }
 
     private boolean advanceCommit(int server, int index) {
@@ -273,67 +269,6 @@ public final class TracePlayer {
         // The reply to the snapshot acknowledges its entries, unless the member has moved on to a later term.
         model.take("AcknowledgeCommitted", "s", server, "n", index);
         return true;
-    }
-
-    // ---- reads
-
-    private boolean startRead(int server) {
-        int number = readCount++;
-        List<Read> reads = readsByTerm.computeIfAbsent(model.termOf(server), term -> new ArrayList<>());
-        reads.add(new Read(number, model.commitOf(server), new HashSet<>()));
-        return model.take("StartRead", "s", server, "d", number);
-    }
-
-    /** The server got a request of this round, or of a later one. */
-    private boolean receiveRound(int server, int round) {
-        List<Read> reads = readsByTerm.getOrDefault(model.termOf(server), List.of());
-        if (round > reads.size()) {
-            return false;
-        }
-        for (int i = round - 1; i >= 0 && reads.get(i).servers().add(server); i--) {
-            if (!model.take("ReceiveRound", "s", server, "d", reads.get(i).number())) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** A trace does not name the round, and one without reads may have the same index. So all confirmed ones end. */
-    private boolean finishRead(int server, int index) {
-        boolean hasFinished = false;
-        for (Read read : readsByTerm.getOrDefault(model.termOf(server), List.of())) {
-            if (read.index() == index && model.holds("reading", server, read.number(), index)) {
-                model.take("ReceiveRound", "s", server, "d", read.number());
-                if (model.take("FinishRead", "s", server, "d", read.number())) {
-                    newestReadAtIndex.merge(index, read.number(), Math::max);
-                    hasFinished = true;
-                }
-            }
-        }
-        return hasFinished;
-    }
-
-    private boolean requestRead(String action, int server, int request) {
-        readOfRequest.put(request, readCount);
-        return model.take(action, "s", server, "d", readCount++);
-    }
-
-    private boolean finishAskedRead(int server, int request, int index) {
-        Integer read = readOfRequest.get(request);
-        if (read == null) {
-            return false;
-        }
-        newestReadAtIndex.merge(index, read, Math::max);
-        return model.take("ReceiveRound", "s", server, "d", read)
-                && model.take("FinishAskedRead", "s", server, "d", read, "n", index);
-    }
-
-    private boolean answerRead(int server, int request, int index) {
-        Integer read = readOfRequest.get(request);
-        Integer later = newestReadAtIndex.get(index);
-        return read != null
-                && later != null
-                && model.take("AnswerRead", "s", server, "d", read, "d2", later, "n", index);
     }
 
     // ---- checks

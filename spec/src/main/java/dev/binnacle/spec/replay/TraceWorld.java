@@ -31,7 +31,6 @@ final class TraceWorld {
         this.state = new Interpretation(model.vocabulary());
         int termMax = 0;
         int indexMax = 0;
-        int readCount = 0;
         for (TraceStep step : steps) {
             switch (step.action()) {
                 case "found" -> {
@@ -40,7 +39,6 @@ final class TraceWorld {
                 }
                 case "begin" -> addVoters(0, step.arguments(), 0);
                 case "change" -> addVoters(step.argument(0), step.arguments(), 1);
-                case "start-read", "request-read", "ask-read" -> readCount++;
                 case "state" -> {
                     termMax = Math.max(termMax, step.argument(1));
                     indexMax = Math.max(indexMax, step.argument(4));
@@ -58,7 +56,6 @@ final class TraceWorld {
         state.setSize("server", serverCount);
         state.setSize("term", termMax + 2);
         state.setSize("index", indexMax + 2);
-        state.setSize("read", readCount + 1);
         entryAt(firstIndex, firstTerm, 0);
     }
 

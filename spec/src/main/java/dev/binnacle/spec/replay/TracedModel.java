@@ -1,11 +1,16 @@
 package dev.binnacle.spec.replay;
 
+import dev.binnacle.spec.logic.Action;
 import dev.binnacle.spec.logic.ProofModel;
+import dev.binnacle.spec.logic.Term.Variable;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The model of Raft in the state of a trace, with the variables of each server by their names. */
 final class TracedModel {
@@ -33,11 +38,38 @@ final class TracedModel {
 
     /** Takes a step with the given parameters: a name and a value in turn. */
     boolean take(String action, Object... parameters) {
+        return takeWithLowest(action, null, parameters);
+    }
+
+    /** Takes an action of a read at the lowest index that the model allows, and returns that index or {@link #NONE}. */
+    int takeAtLowestIndex(String action, int server, int read) {
+        String index = indexParameterOf(action);
+        if (!takeWithLowest(action, index, "s", server, "d", read)) {
+            return NONE;
+        }
+        List<String> names =
+                actionNamed(action).parameters().stream().map(Variable::name).toList();
+        return interpreter.parametersOfLastStep().get(names.indexOf(index));
+    }
+
+    /** The parameter that an action makes the index of a read which it starts or completes. */
+    static String indexParameterOf(String name) {
+        Action action = actionNamed(name);
+        return action.changedRelations().contains("completedRead")
+                ? action.parameterFor("completedRead", 1)
+                : action.parameterFor("reading", 2);
+    }
+
+    private static Action actionNamed(String name) {
+        return Objects.requireNonNull(RAFT.actions().get(name), name);
+    }
+
+    private boolean takeWithLowest(String action, @Nullable String lowest, Object... parameters) {
         Map<String, Integer> values = new HashMap<>();
         for (int i = 0; i < parameters.length; i += 2) {
             values.put((String) parameters[i], (Integer) parameters[i + 1]);
         }
-        boolean isTaken = interpreter.take(action, values);
+        boolean isTaken = interpreter.take(action, values, lowest);
         obstacle = isTaken ? Optional::empty : () -> interpreter.obstacleTo(action, values);
         return isTaken;
     }
@@ -45,6 +77,11 @@ final class TracedModel {
     /** Why the newest step was not taken; empty if it was. */
     Optional<ModelInterpreter.Obstacle> obstacle() {
         return obstacle.get();
+    }
+
+    /** An earlier step was not taken, which matters only now. */
+    void recallObstacle(Optional<ModelInterpreter.Obstacle> earlier) {
+        obstacle = () -> earlier;
     }
 
     void forgetObstacle() {

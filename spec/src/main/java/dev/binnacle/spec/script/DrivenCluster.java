@@ -24,6 +24,7 @@ public abstract class DrivenCluster {
     private final ScriptedNetwork network = new ScriptedNetwork();
     private final int[] counts = new int[Verb.values().length];
     private final Map<Integer, Long> termOfLeadersRead = new TreeMap<>();
+    private int interruptedCount;
     private @Nullable Step previous;
     private @Nullable Step current;
 
@@ -169,6 +170,16 @@ public abstract class DrivenCluster {
         return previous != null && previous.verb() == Verb.INTERRUPT && previous.member() == number
                 ? previous.numberOr(1)
                 : 0;
+    }
+
+    /** The member has crashed within the current step. */
+    protected final void onInterrupted() {
+        interruptedCount++;
+    }
+
+    /** Whether a step {@code interrupt} has led to no crash. */
+    final boolean hasMissedInterruption() {
+        return interruptedCount < countOf(Verb.INTERRUPT);
     }
 
     private void move(Verb verb, Packet packet) {

@@ -95,11 +95,14 @@ final class Recovery {
         List<DrivenMember> majority = all.stream()
                 .filter(member -> step.members().contains(member.number()))
                 .toList();
-        boolean hasChanged = Stream.of(Verb.ADD_VOTER, Verb.ADD_LEARNER, Verb.PROMOTE, Verb.REMOVE)
-                .anyMatch(verb -> cluster.countOf(verb) > 0); // the members may then disagree on what a majority is
-        return majority.isEmpty() || majority.size() == all.size() || hasChanged
+        return majority.isEmpty() || majority.size() == all.size() || mayDisagreeOnMajority(cluster)
                 ? Optional.empty()
                 : new Recovery(trial, majority, List.of(RecoveryGoal.Confirmation.IN_ORDER)).play();
+    }
+
+    static boolean mayDisagreeOnMajority(DrivenCluster cluster) {
+        return Stream.of(Verb.ADD_VOTER, Verb.ADD_LEARNER, Verb.PROMOTE, Verb.REMOVE)
+                .anyMatch(verb -> cluster.countOf(verb) > 0);
     }
 
     /** The step for the smallest majority that has the first of these members. */

@@ -364,7 +364,7 @@ public final class RunSearch {
             return Optional.empty();
         }
         Trial recorded = trial.recorded();
-        if (findings.size() >= FINDING_COUNT_MAX
+        if (findings.keySet().stream().filter(rule -> !raft.accepts(rule)).count() >= FINDING_COUNT_MAX
                 && !findings.containsKey(recorded.rule())
                 && (trial.violation().isEmpty() || hasFoundHarm())) {
             return Optional.empty();

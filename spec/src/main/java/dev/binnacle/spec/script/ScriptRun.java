@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** A script that was played on a Raft, and judged by Raft's properties, the model and its own expectations. */
 public final class ScriptRun {
@@ -26,6 +27,7 @@ public final class ScriptRun {
     private final Script script;
     private final Trial trial;
     private final List<String> unmet = new ArrayList<>();
+    private final List<String> unjudged = new ArrayList<>();
     private final Optional<ForbiddenStep> forbidden;
     private int firstUnmetEvent = RunVerdict.AT_END;
     private String impossible = "";
@@ -37,6 +39,10 @@ public final class ScriptRun {
         this.trial = new Trial(raft, script.settings(), true);
         for (int i = 0; i < script.steps().size() && impossible.isEmpty() && !trial.hasEnded(); i++) {
             take(script.steps().get(i), "line " + script.lineNumbers().get(i));
+        }
+        if (trial.cluster().hasMissedInterruption()) {
+            unjudged.add("a step 'interrupt' has crashed no member. That member must send a message in the next step,"
+                    + " which shows what it has committed or restored there. Move the step, or remove it.");
         }
         this.forbidden = trial.forbiddenStep();
     }
@@ -80,8 +86,25 @@ public final class ScriptRun {
             case EXPECT -> expect(step, place);
             case SETTLE -> moveAll(Verb.DELIVER, step.members(), place);
             case CLEAR -> moveAll(Verb.DROP, step.members(), place);
+            case RECOVER -> recover(step, place);
             default -> trial.tryStep(step);
         }
+    }
+
+    private void recover(Step step, String place) {
+        int namedCount = Set.copyOf(step.members()).size();
+        if (namedCount > 0
+                && namedCount < trial.cluster().members().size()
+                && Recovery.mayDisagreeOnMajority(trial.cluster())) {
+            unjudged.add(place + ": the progress of a majority alone, because the members may disagree on what a"
+                    + " majority is after a change of the membership. Write 'recover' without names.");
+        }
+        trial.tryStep(step);
+    }
+
+    /** Whether it has left out something that its script asks for. {@link #sentences} then has the remedy. */
+    public boolean isIncomplete() {
+        return !unjudged.isEmpty();
     }
 
     private void expect(Step step, String place) {
@@ -217,6 +240,9 @@ public final class ScriptRun {
         trial.violation().map(InvariantViolation::describe).ifPresent(lines::add);
         trial.stall().map(Stall::sentence).ifPresent(lines::add);
         lines.addAll(unmet);
+        if (!hasFailed()) {
+            unjudged.forEach(sentence -> lines.add("UNDECIDED. Not judged: " + sentence));
+        }
         page.forbiddenSentence().ifPresent(lines::add);
         if (!isRepeatable) {
             lines.add(NOT_REPEATED);

@@ -64,8 +64,8 @@ public final class SavedText {
         int zero = text.indexOf('\0');
         if (!isValid || zero >= 0) {
             String before = zero >= 0 ? text.substring(0, zero) : text;
-            throw new IllegalArgumentException("line " + (before + ".").lines().count() + " is not " + charset
-                    + " text; save the file as UTF-8");
+            throw new IllegalArgumentException(
+                    "line " + (before + ".").lines().count() + " is not " + charset + " text; save the file as UTF-8");
         }
         return text;
     }

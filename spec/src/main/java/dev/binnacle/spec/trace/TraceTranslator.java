@@ -417,7 +417,7 @@ public final class TraceTranslator {
         String answer = text(line, "finish-read", index);
         boolean isAnswered = stepsOfLine().anyMatch(answer::equals);
         if (!isAnswered && member.readCount == 0) {
-            maybeCommit(line, member, Long.parseLong(index));
+            maybeCommit(line, member, Math.min(Long.parseLong(index), commitOf(line)));
             step(line, "start-read");
             member.round++;
             member.readCount++;

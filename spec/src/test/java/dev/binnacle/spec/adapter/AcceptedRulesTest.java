@@ -3,6 +3,7 @@ package dev.binnacle.spec.adapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.spec.replay.GuardSentences;
 import dev.binnacle.spec.script.Stall;
 import dev.binnacle.spec.trace.StateMachines;
 import java.io.IOException;
@@ -40,10 +41,11 @@ class AcceptedRulesTest {
     @Test
     void each_name_has_a_rule() throws IOException {
         var sentences = new StringBuilder(guards()
+                + GuardSentences.of("RequestRead", "_").orElseThrow()
                 + StateMachines.REPLAY_RULE
                 + Stall.Symptom.STORM.words()
                 + Stall.Symptom.NO_REPETITION.words());
-        for (String name : List.of("ObservedPlayer", "ObservedMember", "ObservedReads")) {
+        for (String name : List.of("ObservedPlayer", "ObservedMember")) {
             sentences.append(source("java/dev/binnacle/spec/replay/" + name + ".java"));
         }
 

@@ -47,6 +47,15 @@ class RaftCheckTest {
                 .ofSeeds(LongStream.of(1));
     }
 
+    @Test
+    void a_script_whose_interruption_crashes_nobody_has_not_judged_it() {
+        assertThat(Stream.of(1, 3)
+                        .map(member -> Script.parse("interrupt m" + member + "\ntimeout m1"))
+                        .map(script -> ScriptRun.of(PaperRaft.with(PaperRaft.Bug.NONE), script)
+                                .isIncomplete()))
+                .containsExactly(false, true);
+    }
+
     @Tag("full")
     @Test
     void the_raft_of_the_paper_passes_with_its_counts() throws IOException {

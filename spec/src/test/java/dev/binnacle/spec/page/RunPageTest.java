@@ -36,6 +36,24 @@ class RunPageTest {
     }
 
     @Test
+    void a_long_run_opens_with_the_removal_and_the_end_of_a_member_that_its_violation_names() {
+        List<RunEvent> events = new ArrayList<>();
+        for (String line : List.of(
+                "2 start 1 0 0 0 - 1,2 - applied 0 1,2 = LEADER 1 0 0 0 2",
+                "2 propose-change REMOVE 2 ; persist 1 - - 1 1x1 = LEADER 1 0 0 1 2",
+                "2 persisted 1 ; membership 1 1 - = LEADER 1 0 1 1 2")) {
+            events.add(new RunEvent(RunEvent.Kind.CORE, 1, 2, line, RunEvent.NONE));
+        }
+        events.add(new RunEvent(RunEvent.Kind.END, 2, 2, "ends: it was removed", RunEvent.NONE));
+        for (int count = 0; count < 100; count++) {
+            events.add(new RunEvent(RunEvent.Kind.FAULT, 3, 1, "pauses", RunEvent.NONE));
+        }
+        var verdict = new RunVerdict("Progress: m1 waits for m2", RunVerdict.AT_END, Optional.empty());
+
+        assertThat(new RunPage(events, id -> (int) id, verdict, "").html()).contains("\"keySteps\":[1,2,3,100,");
+    }
+
+    @Test
     void a_long_run_opens_with_the_calls_that_its_violation_names() {
         List<RunEvent> events = new ArrayList<>();
         for (int client = 1; client <= 100; client++) {

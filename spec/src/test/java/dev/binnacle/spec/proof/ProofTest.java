@@ -69,6 +69,15 @@ class ProofTest {
                 .contains("run two-leaders: (BecomeLeader s 0) is not possible");
     }
 
+    @Test
+    void quorums_that_are_too_small_for_the_axioms_fail_the_proof() {
+        String model = ProofModel.read("raft.proof")
+                .replace("(< voters (* 2 members))", "(or (< voters (* 2 members)) (<= 3 members))");
+
+        assertThat(VacuityCheck.problemsOf(ProofModel.parse(model + ProofModel.read("raft-runs.proof"))))
+                .contains("the quorums of 6 voters contradict axiom quorums-intersect");
+    }
+
     /** Each mistake matters: with it, a run from the initial state violates a safety property. */
     @Tag("full")
     @TestFactory

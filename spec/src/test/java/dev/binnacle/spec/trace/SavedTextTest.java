@@ -39,7 +39,8 @@ class SavedTextTest {
     void utf_16_without_a_mark_is_refused_with_the_name_of_the_trace(@TempDir Path folder) throws IOException {
         Path file = Files.writeString(folder.resolve("t"), LINE, StandardCharsets.UTF_16LE);
 
-        assertThatThrownBy(() -> TraceMerger.read(List.of(file))).hasMessageStartingWith(file + ": line 1 is not UTF-8");
+        assertThatThrownBy(() -> TraceMerger.read(List.of(file)))
+                .hasMessageStartingWith(file + ": line 1 is not UTF-8");
     }
 
     @Test

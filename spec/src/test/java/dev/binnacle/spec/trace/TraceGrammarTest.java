@@ -73,10 +73,28 @@ class TraceGrammarTest {
 
     @Test
     void a_state_that_differs_from_the_model_is_reported_by_its_field() throws IOException {
-        String withoutEntry = example().replaceFirst("(role LEADER 1 1).*", "$1 = LEADER 1 1 0 0 1");
+        String withEntry = example().replace("= CANDIDATE 1 1 0 0 0", "= CANDIDATE 1 1 0 1 0");
 
-        assertThat(play(withoutEntry).orElseThrow().reason())
-                .contains("the last index '0', where the model has '1'", "appends one empty entry");
+        assertThat(play(withEntry).orElseThrow().reason()).contains("the last index '1', where the model has '0'");
+    }
+
+    @Test
+    void a_new_leader_need_not_append_an_entry_because_the_model_does_not_demand_one() throws IOException {
+        assertThat(play(example().replaceFirst("(role LEADER 1 1).*", "$1 = LEADER 1 1 0 0 1")))
+                .isEmpty();
+    }
+
+    @Test
+    void a_read_below_the_commit_index_is_refused_with_the_guard_of_the_model() {
+        String trace = String.join(
+                "\n",
+                ScriptRun.of(Script.parse("timeout m1\nsettle\npropose m1\nsettle\nread m1\nsettle"))
+                        .trace());
+
+        assertThat(play(trace.replace("serve-read 1 2", "serve-read 1 1"))
+                        .orElseThrow()
+                        .reason())
+                .endsWith("[StartRead requires (commit s n j f)]");
     }
 
     private static String committingRun() {

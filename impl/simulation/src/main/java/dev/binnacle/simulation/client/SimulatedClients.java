@@ -132,7 +132,7 @@ public final class SimulatedClients {
         if (leases.lease(age) > 0) {
             request.accept(leases.lease(age));
         } else {
-            timeline.skip(action, "there is no such lease");
+            timeline.skip(Timeline.Skip.Cause.FAILED, action.line(), "there is no such lease");
         }
     }
 

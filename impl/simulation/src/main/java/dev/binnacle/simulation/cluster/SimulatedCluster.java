@@ -30,6 +30,8 @@ import java.util.stream.Stream;
 /** All machines of a run, including those of removed members, and the actions on them. */
 public final class SimulatedCluster implements Majorities {
     private static final int MEMBER_COUNT_MAX = 7;
+    private static final String IS_DOWN = "the member is down";
+    private static final String IS_UNREACHED = "no client reaches the member";
 
     private final SimulationConfig config;
     private final SimulationContext context;
@@ -216,6 +218,10 @@ public final class SimulatedCluster implements Majorities {
 
     /** Performs the actions of the type {@link ActionType#CONFORM}. The members must not have started yet. */
     public void conform(SimulationScenario scenario) {
+        scenario.actions().stream()
+                .filter(action -> action.type() != ActionType.CONFORM && action.type() != ActionType.BACK_UP)
+                .forEach(action ->
+                        context.timeline().skip(action, "a run that compares every response has no other actions"));
         new SequentialClient(context, machines, random.split())
                 .run(scenario.actions().stream()
                         .filter(action -> action.type() == ActionType.CONFORM)
@@ -239,7 +245,9 @@ public final class SimulatedCluster implements Majorities {
         Optional<Machine> target =
                 type.argumentNames().contains("member") ? find(action.argument(0)) : Optional.empty();
         String obstacle = obstacleTo(action, target);
-        if (!obstacle.isEmpty()) {
+        if (obstacle.equals(IS_DOWN) || obstacle.equals(IS_UNREACHED)) {
+            context.timeline().skip(Timeline.Skip.Cause.FAILED, action.line(), obstacle);
+        } else if (!obstacle.isEmpty()) {
             context.timeline().skip(action, obstacle);
         } else if (type.isFault()) {
             context.timeline()
@@ -293,11 +301,9 @@ public final class SimulatedCluster implements Majorities {
         if (type.losesData()) {
             return obstacleToLoss(machine);
         } else if (type.isFault()) {
-            return machine.isDown() && (type == ActionType.CRASH || type == ActionType.STOP)
-                    ? "the member is down"
-                    : "";
+            return machine.isDown() && (type == ActionType.CRASH || type == ActionType.STOP) ? IS_DOWN : "";
         } else if (!machine.acceptsCalls() || !hasClients(machine)) {
-            return "no client reaches the member";
+            return IS_UNREACHED;
         }
         return type.changesMembers() && hasLostData ? "a run that has lost data does not change the membership" : "";
     }

@@ -113,7 +113,7 @@ public final class Machine {
         if (process != ended) {
             return;
         }
-        note("ends with code " + reason.exitCode());
+        context.timeline().addEnd(context.events().nowMs(), number, "ends: " + reason.reason());
         Throwable cause = reason.cause();
         if (isLosingPower) {
             losePower(downMs);
@@ -173,7 +173,7 @@ public final class Machine {
     }
 
     private void losePower(long durationMs) {
-        note("loses power");
+        context.timeline().addEnd(context.events().nowMs(), number, "loses power");
         endProcess(true, durationMs);
     }
 
@@ -332,7 +332,7 @@ public final class Machine {
     }
 
     /** Why it does not serve, as its health checks or its last line say; empty if they give no reason. */
-    String hindrance() {
+    public String hindrance() {
         String words = process == null ? "" : process.hindrance();
         return words.isEmpty() && view == null ? lastExit : words;
     }

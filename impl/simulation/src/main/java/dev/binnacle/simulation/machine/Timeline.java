@@ -27,7 +27,7 @@ public final class Timeline {
 
     private final RunRecorder recorder;
     private final Map<Long, Integer> machineNumbers = new LinkedHashMap<>();
-    private final List<String> skipped = new ArrayList<>();
+    private final List<Skip> skipped = new ArrayList<>();
     private int runningMember = CLUSTER;
     private int clientCount;
     private @Nullable Object announcedRequest;
@@ -36,6 +36,18 @@ public final class Timeline {
         FAULT,
         /** The page shows it as a remark, beside the calls that it causes. */
         ACTION
+    }
+
+    /** Something that the scenario has, and that did not take place. */
+    public record Skip(Skip.Cause cause, String sentence) {
+        public enum Cause {
+            /** The member was down or refused, so the action failed as it would in a real cluster. */
+            FAILED,
+            /** The simulation has left the action out. */
+            LEFT_OUT,
+            /** The simulation has left the ending out. */
+            NO_ENDING
+        }
     }
 
     public Timeline(boolean isRecorded) {
@@ -62,14 +74,25 @@ public final class Timeline {
         recorder.add(kind == Kind.FAULT ? RunEvent.Kind.FAULT : RunEvent.Kind.LOG, member, text);
     }
 
-    /** An action of the scenario does not take place. */
+    /** The process of a member ends. */
+    void addEnd(long atMs, int member, String text) {
+        recorder.setTime(atMs);
+        recorder.add(RunEvent.Kind.END, member, () -> withNames(text));
+    }
+
+    /** The simulation leaves an action of the scenario out. */
     public void skip(ScenarioAction action, String reason) {
-        String sentence = "skipped '" + action.line() + "', because " + reason;
-        skipped.add(sentence);
+        skip(Skip.Cause.LEFT_OUT, action.line(), reason);
+    }
+
+    /** @param words of the scenario's file */
+    public void skip(Skip.Cause cause, String words, String reason) {
+        String sentence = "skipped '" + words + "', because " + reason;
+        skipped.add(new Skip(cause, sentence));
         recorder.add(RunEvent.Kind.LOG, CLUSTER, () -> sentence);
     }
 
-    public List<String> skipped() {
+    public List<Skip> skipped() {
         return List.copyOf(skipped);
     }
 

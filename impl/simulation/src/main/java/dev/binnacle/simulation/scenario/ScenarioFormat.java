@@ -14,6 +14,9 @@ import java.util.Optional;
  * lines that start with {@code #} are ignored.
  */
 public final class ScenarioFormat {
+    /** With this line, a run passes although it has left some actions out. It does not change the run. */
+    public static final String MAY_SKIP = "may-skip";
+
     private static final String FIRST_LINE = "binnacle-scenario 1";
 
     private ScenarioFormat() {}
@@ -84,9 +87,11 @@ public final class ScenarioFormat {
             try {
                 if (line.startsWith("at ")) {
                     actions.add(ScenarioAction.parse(line));
-                } else if (!line.isEmpty() && !line.startsWith("#")) {
+                } else if (!line.isEmpty() && !line.startsWith("#") && !line.equals(MAY_SKIP)) {
                     String[] words = line.split(" ", 2);
-                    sections.put(words[0], ScenarioFields.parse(words.length == 2 ? words[1] : ""));
+                    if (sections.put(words[0], ScenarioFields.parse(words.length == 2 ? words[1] : "")) != null) {
+                        throw new IllegalArgumentException("this is the second line '" + words[0] + " ...'");
+                    }
                 }
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException("line " + (i + 1) + ": " + e.getMessage(), e);
