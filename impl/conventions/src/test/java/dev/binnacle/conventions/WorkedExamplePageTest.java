@@ -27,7 +27,7 @@ class WorkedExamplePageTest {
     void the_property_on_the_page_of_the_tests_is_one_that_runs() {
         Path test = SourceTree.ROOT.resolve("impl/raft/src/test/java/dev/binnacle/raft/quorum/QuorumProperties.java");
 
-        assertBlocksAreIn(withoutLayout(SourceTree.read(test)), "docs/internals/tests.md");
+        assertBlocksAreIn(withoutLayout(SourceTree.read(test)), "docs/internals/development.md");
     }
 
     private static void assertBlocksAreIn(String sources, String page) {
