@@ -9,8 +9,9 @@ image:
   pullSecrets: []
 
 tls:
-  # TLS for clients and between members. Between members, it cannot be switched on or off later.
-  enabled: false
+  # "enabled" turns TLS on or off for clients and between members. Without it, a new cluster has TLS between its
+  # members only, so that no other pod can act as one. Between members, it cannot be switched on or off later.
+  #enabled: true
   # A Secret with tls.crt, tls.key and ca.crt. Without one, the chart creates certificates that last ten years.
   # It refuses that where it cannot see the cluster, as under Argo CD.
   # The certificate must be valid for servers and clients, and have the names of the Service for clients,
@@ -23,6 +24,9 @@ tls:
   peer: {}
 
 auth:
+  # Unless other values ask for a login, a new cluster gets a generated password for root, in the Secret
+  # STATEFULSET-root. An existing cluster stays as it is. With false, every pod may read and write.
+  #enabled: false
   # A new cluster creates the user root with this password, and enables authentication before it serves.
   # A later change is refused, with the steps that have an effect.
   rootPassword: ""

@@ -30,7 +30,7 @@
 
 {{/* Empty without a password. */}}
 {{- define "binnacle.rootSecret" -}}
-{{- if .Values.auth.rootPassword }}{{ include "binnacle.name" . }}-root{{ end -}}
+{{- if or .Values.auth.rootPassword (include "binnacle.generatesPassword" .) }}{{ include "binnacle.name" . }}-root{{ end -}}
 {{- with .Values.auth.existingSecret }}{{ . }}{{ end -}}
 {{- end -}}
 

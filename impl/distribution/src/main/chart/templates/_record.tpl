@@ -92,7 +92,7 @@ knows best, then the ConfigMap, and then the claims, which are all that an earli
   {{- $wanted = lookup "v1" "Secret" $.Release.Namespace . | dig "data" $.Values.auth.existingSecretKey "" | b64dec -}}
 {{- end -}}
 {{- if and (eq $recorded "none") (include "binnacle.rootSecret" .) -}}
-  {{- fail (print "auth.rootPassword and auth.existingSecret protect only a new cluster, and this one began without"
+  {{- fail (print "the values under auth protect only a new cluster, and this one began without"
         " them. Leave them out, and run etcdctl user add root and etcdctl auth enable") -}}
 {{- else if and $recorded $wanted -}}
   {{- $present := lookup "v1" "Secret" .Release.Namespace (dir $recorded) | dig "data" (base $recorded) "" | b64dec -}}

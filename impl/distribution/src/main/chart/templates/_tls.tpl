@@ -3,7 +3,8 @@
 {{- $tls := dict -}}
 {{- range $port := list "client" "peer" -}}
   {{- $own := get $.Values.tls $port | default dict -}}
-  {{- if kindIs "bool" $own.enabled | ternary $own.enabled $.Values.tls.enabled -}}
+  {{- $isDefault := has (print $port "-tls") (include "binnacle.defaults" $ | fromJsonArray) -}}
+  {{- if kindIs "bool" $own.enabled | ternary $own.enabled (or $.Values.tls.enabled $isDefault) -}}
     {{- $existing := $own.existingSecret | default $.Values.tls.existingSecret -}}
     {{- $_ := set $tls $port ($existing | default (print (include "binnacle.name" $) "-tls")) -}}
     {{- if not $existing }}{{ $_ := set $tls "isGenerated" true }}{{ end -}}
@@ -14,16 +15,11 @@
 {{- toYaml $tls -}}
 {{- end -}}
 
-{{/*
-Precedes whatever is random. Without a cluster, every lookup is empty, so a Secret that exists looks absent and would be
-replaced. With one, even a list without items is not empty. These two lookups need no right that the chart does not use.
-*/}}
+{{/* Precedes new certificates. Without a cluster, a Secret that exists looks absent and would be replaced. */}}
 {{- define "binnacle.checkThatClusterIsVisible" -}}
-{{- $name := include "binnacle.name" . -}}
-{{- if not (lookup "apps/v1" "StatefulSet" .Release.Namespace $name) -}}
-  {{- if not (lookup "apps/v1" "StatefulSet" .Release.Namespace "") -}}
-    {{- fail (include "binnacle.waysToCertificates" (dict "secret" (print $name "-tls") "namespace" .Release.Namespace)) -}}
-  {{- end -}}
+{{- if not (include "binnacle.seesCluster" .) -}}
+  {{- $secret := print (include "binnacle.name" .) "-tls" -}}
+  {{- fail (include "binnacle.waysToCertificates" (dict "secret" $secret "namespace" .Release.Namespace)) -}}
 {{- end -}}
 {{- end -}}
 

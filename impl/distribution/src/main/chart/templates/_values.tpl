@@ -4,17 +4,20 @@
 {{- $service := .Values.service | default dict -}}
 {{- $type := $service.type | default "ClusterIP" -}}
 {{- $policy := .Values.networkPolicy | default dict -}}
+{{- $isPeerDefault := and (not $tls.client) (has "peer-tls" (include "binnacle.undecided" . | fromYamlArray)) -}}
 {{- $usesClaim := or (hasPrefix "file:" .Values.backup.url) (regexMatch "^(file:|/backup)" .Values.restore) -}}
 {{- if eq (toJson .Values.enabled) "false" -}}
   {{- fail "enabled=false has an effect only if a parent chart names it as the condition of this dependency" -}}
 {{- else if and $usesClaim (not .Values.backup.existingClaim) -}}
   {{- fail "a backup in /backup needs backup.existingClaim" -}}
-{{- else if and .Values.tls.existingSecret (not (has .Values.tls.existingSecret (values $tls))) -}}
+{{- else if and .Values.tls.existingSecret (or (not (has .Values.tls.existingSecret (values $tls))) $isPeerDefault) -}}
   {{- fail "tls.existingSecret needs tls.enabled, and a port without a Secret of its own" -}}
 {{- else if and .Values.tls.requireClientCertificate (not $tls.client) -}}
   {{- fail "tls.requireClientCertificate needs tls.enabled or tls.client.enabled" -}}
 {{- else if and .Values.auth.rootPassword .Values.auth.existingSecret -}}
   {{- fail "give either auth.rootPassword or auth.existingSecret" -}}
+{{- else if and (eq (toJson .Values.auth.enabled) "false") (include "binnacle.rootSecret" .) -}}
+  {{- fail "auth.rootPassword and auth.existingSecret need auth.enabled; remove its value false" -}}
 {{- else if eq (include "binnacle.clientService" .) (include "binnacle.peerService" .) -}}
   {{- fail "the two Services have the same name; set clientServiceName" -}}
 {{- else if and $service.nodePort (eq $type "ClusterIP") -}}

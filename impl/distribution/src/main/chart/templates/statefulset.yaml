@@ -8,6 +8,7 @@
 {{- include "binnacle.checkPeerAuthority" . }}
 {{- include "binnacle.checkRestore" . }}
 {{- include "binnacle.checkRollout" . }}
+{{- include "binnacle.checkDecisions" . }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
