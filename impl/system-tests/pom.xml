@@ -117,5 +117,17 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <!-- PublicApiTest reads the signatures of the harness. -->
+      <groupId>org.testcontainers</groupId>
+      <artifactId>testcontainers</artifactId>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 </project>

@@ -1,4 +1,5 @@
 # shellcheck shell=sh
+# shellcheck disable=SC2034 # the launchers use first_seed and run_count
 # Sourced by both launchers, which run `campaign --backend simulation` as `simulate`.
 
 # True for such a command line; sets first_seed and run_count. What the simulation cannot do is left to campaign to refuse.

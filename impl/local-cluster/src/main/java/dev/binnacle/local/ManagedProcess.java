@@ -115,7 +115,7 @@ public final class ManagedProcess {
         return group.map(ProcessGroup::processes).orElseGet(() -> isAlive() ? List.of(process) : List.of());
     }
 
-    /** What the command {@code kill} takes to reach all processes of this member. */
+    /** What the command {@code kill} takes to reach this member, or its group. */
     public String signalTarget() {
         return (group.isPresent() ? "-" : "") + pid();
     }
@@ -128,6 +128,14 @@ public final class ManagedProcess {
                 "-c",
                 "kill -s " + name + " -- "
                         + members.stream().map(ManagedProcess::signalTarget).collect(Collectors.joining(" ")));
+        String others = members.stream()
+                .flatMap(member -> member.group.stream())
+                .flatMap(all -> all.processesOfOtherGroups().stream())
+                .map(other -> Long.toString(other.pid()))
+                .collect(Collectors.joining(" "));
+        if (!others.isEmpty()) {
+            Shell.succeeds("sh", "-c", "kill -s " + name + " " + others); // some may have ended in the meantime
+        }
     }
 
     private void sendKill() {

@@ -4,48 +4,84 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** A shell and all processes that it has started, including those whose parent has ended. */
+/**
+ * A command and all processes that it has started: those of its group, also if their parent has ended, and their
+ * descendants in other groups. PostgreSQL, for example, gives each of its processes a group of its own.
+ */
 final class ProcessGroup {
     private static final long POLL_INTERVAL_NS = 5_000_000;
 
     // Columns of /proc/PID/stat, counted from the one after the command's name.
     private static final int STATE_COLUMN = 0;
+    private static final int PARENT_COLUMN = 1;
     private static final int GROUP_COLUMN = 2;
     private static final int THREADS_COLUMN = 17;
 
+    private record Entry(ProcessHandle process, long parent, long group) {}
+
     private final long id;
+    private final Set<ProcessHandle> seen = new HashSet<>(); // they still count when their parent has ended
     private volatile boolean hasEnded; // from then on, another group may get the id
 
     /** Waits until {@code setsid} has made the process the leader of a group. */
     ProcessGroup(ProcessHandle leader) {
         this.id = leader.pid();
-        while (leader.isAlive() && !contains(leader)) {
+        while (leader.isAlive() && entryOf(leader).noneMatch(entry -> entry.group() == id)) {
             LockSupport.parkNanos(POLL_INTERVAL_NS);
         }
     }
 
     List<ProcessHandle> processes() {
-        List<ProcessHandle> processes = hasEnded
-                ? List.of()
-                : ProcessHandle.allProcesses().filter(this::contains).toList();
-        hasEnded = processes.isEmpty();
-        return processes;
+        return entries().stream().map(Entry::process).toList();
     }
 
-    /** Zombies do not count, because a container may have no process that reaps them. */
-    private boolean contains(ProcessHandle process) {
+    /** The processes that a signal to the group does not reach. */
+    List<ProcessHandle> processesOfOtherGroups() {
+        return entries().stream()
+                .filter(entry -> entry.group() != id)
+                .map(Entry::process)
+                .toList();
+    }
+
+    private synchronized List<Entry> entries() {
+        Map<Boolean, List<Entry>> byOwn = (hasEnded ? Stream.<ProcessHandle>empty() : ProcessHandle.allProcesses())
+                .flatMap(ProcessGroup::entryOf)
+                .collect(Collectors.partitioningBy(entry -> entry.group() == id || seen.contains(entry.process())));
+        List<Entry> own = new ArrayList<>(byOwn.getOrDefault(true, List.of()));
+        Map<Long, List<Entry>> others =
+                byOwn.getOrDefault(false, List.of()).stream().collect(Collectors.groupingBy(Entry::parent));
+        seen.clear();
+        for (int index = 0; index < own.size(); index++) {
+            seen.add(own.get(index).process());
+            own.addAll(others.getOrDefault(own.get(index).process().pid(), List.of()));
+        }
+        hasEnded = own.isEmpty();
+        return own;
+    }
+
+    /** Zombies have none, because a container may have no process that reaps them. */
+    private static Stream<Entry> entryOf(ProcessHandle process) {
         try {
             String stat = Files.readString(Path.of("/proc/" + process.pid() + "/stat"), StandardCharsets.ISO_8859_1);
             String[] columns = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
-            return columns.length > THREADS_COLUMN
-                    && columns[GROUP_COLUMN].equals(Long.toString(id))
+            boolean isAlive = columns.length > THREADS_COLUMN
                     && !(columns[STATE_COLUMN].equals("Z") && columns[THREADS_COLUMN].equals("1"));
+            return isAlive
+                    ? Stream.of(new Entry(
+                            process, Long.parseLong(columns[PARENT_COLUMN]), Long.parseLong(columns[GROUP_COLUMN])))
+                    : Stream.empty();
         } catch (IOException e) {
-            return false; // it has ended
+            return Stream.empty(); // it has ended
         }
     }
 

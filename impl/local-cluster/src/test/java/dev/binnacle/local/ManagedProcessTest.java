@@ -57,4 +57,24 @@ class ManagedProcessTest {
                 .hasSize(2)
                 .allSatisfy(each -> assertThat(new ManagedProcess(each).state()).isIn('X', 'Z'));
     }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_pause_and_a_kill_reach_descendants_that_have_left_the_group() throws IOException, InterruptedException {
+        Path log = temp.resolve("log");
+        ManagedProcess member = ManagedProcess.startGroup(
+                List.of("sh", "-c", "setsid sh -c 'echo ready; exec sleep 60' & exec sleep 60"), Map.of(), log);
+        member.awaitLog(log, TIMEOUT, "ready");
+        List<ManagedProcess> processes =
+                member.processes().stream().map(ManagedProcess::new).toList();
+
+        ManagedProcess.signal("STOP", List.of(member));
+        while (processes.stream().anyMatch(each -> "RSD".indexOf(each.state()) >= 0)) {
+            Thread.onSpinWait(); // a signal takes effect when its process gets a processor
+        }
+        assertThat(processes).map(ManagedProcess::state).containsExactly('T', 'T');
+        member.kill();
+
+        assertThat(processes).allSatisfy(each -> assertThat(each.state()).isIn('X', 'Z'));
+    }
 }

@@ -63,7 +63,7 @@ public final class Containers implements AutoCloseable {
                 .orElseGet(ContainerNetwork::new);
         long pid = Objects.requireNonNullElse(now.getState().getPidLong(), 0L);
         LastStart start = new LastStart(
-                ProcessHandle.of(pid),
+                ProcessHandle.of(pid).filter(process -> isIn(id(member), process)),
                 Objects.requireNonNullElse(attached.getIpAddress(), ""),
                 Objects.requireNonNullElse(attached.getGateway(), ""));
         if (pid != 0) {
@@ -72,6 +72,17 @@ public final class Containers implements AutoCloseable {
             if (earlier != null && !earlier.address().equals(start.address())) {
                 network.refreshRules();
             }
+        }
+    }
+
+    /** An engine in another namespace or machine names a pid that may belong to any process here. */
+    private static boolean isIn(String containerId, ProcessHandle process) {
+        try {
+            Path mounts = Path.of("/proc", Long.toString(process.pid()), "mountinfo");
+            return Files.readAllLines(mounts, StandardCharsets.ISO_8859_1).stream()
+                    .anyMatch(mount -> mount.contains(containerId) && mount.contains(" /etc/hostname "));
+        } catch (IOException e) {
+            return false;
         }
     }
 

@@ -92,6 +92,11 @@ public abstract class Nemesis<C extends Cluster> {
         return result;
     }
 
+    /** Sets a schedule that is past this time back to it. */
+    protected final void holdScheduleAt(long atNs) {
+        startNs = Math.max(startNs, clock.nowNs() - atNs);
+    }
+
     /** Runs a schedule without waiting for the members between its faults. */
     public void run(List<ScheduledFault> faults) {
         run(faults, false);

@@ -21,12 +21,9 @@ import org.junit.jupiter.params.provider.EnumSource;
  * finds violations.
  */
 class LayersTest {
-    /**
-     * Documented classes of the checker that lead to packages above their own: the one class for everything that can be
-     * judged, and the first names of classes that moved. No class below them may use them for that.
-     */
+    /** The class for everything that can be judged leads to packages above its own. No class below may use it. */
     private static final DescribedPredicate<HasName> ENTRY_POINTS =
-            nameMatching("dev\\.binnacle\\.checker\\.(Checker|etcd\\.EtcdStory|etcd\\.RevisionJudge)(\\$.*)?");
+            nameMatching("dev\\.binnacle\\.checker\\.Checker(\\$.*)?");
 
     private static final Layer[] SIMULATED = {
         Layer.RAFT,

@@ -111,7 +111,7 @@ class PublicApiTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"linearizability-checker", "impl/testing"})
+    @ValueSource(strings = {"linearizability-checker", "fault-injection/harness", "impl/testing"})
     void no_promised_signature_has_disappeared_and_every_new_one_is_recorded(String module) throws IOException {
         List<String> current = current(module);
 
@@ -125,7 +125,7 @@ class PublicApiTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"linearizability-checker", "impl/testing"})
+    @ValueSource(strings = {"linearizability-checker", "fault-injection/harness", "impl/testing"})
     void promised_signatures_name_only_promised_types(String module) {
         List<String> named = current(module).stream()
                 .flatMap(line -> OWN_TYPE.matcher(line).results())
@@ -139,7 +139,7 @@ class PublicApiTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"linearizability-checker", "impl/testing"})
+    @ValueSource(strings = {"linearizability-checker", "fault-injection/harness", "impl/testing"})
     void every_other_public_type_is_in_a_package_that_is_marked_as_internal(String module) {
         Path sources = SourceTree.ROOT.resolve(module).resolve("src/main/java");
         List<String> unmarked = SourceTree.javaFiles().stream()

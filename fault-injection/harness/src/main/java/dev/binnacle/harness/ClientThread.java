@@ -1,0 +1,229 @@
+package dev.binnacle.harness;
+
+import dev.binnacle.harness.nemesis.RunClock;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The thread that takes the turns of one client, until it is stopped or given up. The calls run on this thread itself,
+ * so {@link Clients} watches its deadline from outside. Once it is given up, nothing that it does reaches the history.
+ */
+final class ClientThread<C> {
+    private static final Duration CONNECT_TIMEOUT_MIN = Duration.ofSeconds(10);
+
+    /** What a call that has returned tells. */
+    record Reply(boolean hasHeld, @Nullable Object result) {
+        static Reply of(@Nullable Object result) {
+            return new Reply(true, result);
+        }
+    }
+
+    /** Unwinds the thread. It is no exception, so that no loop of retries in an operation catches it. */
+    private static final class GivenUp extends Error {}
+
+    private final Clients<C> all;
+    private final Turns<C> turns;
+    private final Plan<C> plan;
+    private final RunClock clock;
+    private final HistoryFile history;
+    private final Thread thread;
+    private final AtomicReference<@Nullable AutoCloseable> toClose = new AtomicReference<>();
+    private @Nullable C client; // of the thread
+
+    // Guarded by this.
+    private long deadlineNs = Long.MAX_VALUE;
+    private HistoryFile.@Nullable OpenCall openCall;
+    private String name = ""; // in the history; empty if the next call needs a new one
+    private boolean isGivenUp;
+
+    ClientThread(Clients<C> all, Turns<C> turns, Plan<C> plan, RunClock clock, HistoryFile history) {
+        this.all = all;
+        this.turns = turns;
+        this.plan = plan;
+        this.clock = clock;
+        this.history = history;
+        this.thread = new Thread(this::run, "binnacle: a client of " + turns.node());
+        thread.setDaemon(true);
+    }
+
+    Thread thread() {
+        return thread;
+    }
+
+    Node node() {
+        return turns.node();
+    }
+
+    long unique() {
+        return turns.unique();
+    }
+
+    long countTransaction() {
+        return all.countTransaction();
+    }
+
+    private void run() {
+        try {
+            for (Optional<Turns.Turn<C>> turn = turns.await(); turn.isPresent(); turn = turns.await()) {
+                take(turn.get());
+                setDeadline(Long.MAX_VALUE);
+            }
+            disconnect();
+        } catch (Error e) {
+            if (!isGivenUp()) {
+                all.abort(e);
+            }
+        } finally {
+            closeClient();
+        }
+    }
+
+    private void take(Turns.Turn<C> turn) {
+        long startNs = clock.nowNs();
+        try {
+            C connected = connect();
+            allow(plan.timeout);
+            turn.operation().run(connected, new Recorder(this, turn.random(), null));
+            setDeadline(Long.MAX_VALUE);
+            turns.succeeded(turn, startNs);
+        } catch (Exception e) {
+            setDeadline(Long.MAX_VALUE);
+            history.addError(node(), clock.nowNs(), e.toString());
+            disconnect();
+            turns.failed();
+        }
+    }
+
+    private C connect() throws Exception {
+        C connected = client;
+        if (connected == null) {
+            allow(Collections.max(List.of(plan.timeout, CONNECT_TIMEOUT_MIN)));
+            connected = Objects.requireNonNull(plan.connect.apply(node()), "the test has connected null");
+            toClose.set(all.closerOf(connected, node()));
+            client = connected;
+        }
+        return connected;
+    }
+
+    /** The next connection is another session, so it gets another name. */
+    private void disconnect() {
+        synchronized (this) {
+            allow(plan.timeout);
+            name = "";
+        }
+        client = null;
+        closeClient();
+        setDeadline(Long.MAX_VALUE);
+    }
+
+    /** Any thread may call this. */
+    void closeClient() {
+        AutoCloseable open = toClose.getAndSet(null);
+        try {
+            if (open != null) {
+                open.close();
+            }
+        } catch (Exception e) {
+            // A client whose connection is broken may fail to close, and is not used again anyway.
+        }
+    }
+
+    private void allow(Duration time) {
+        setDeadline(clock.nowNs() + time.toNanos());
+    }
+
+    private synchronized void setDeadline(long atNs) {
+        if (isGivenUp) {
+            throw new GivenUp();
+        }
+        deadlineNs = atNs;
+    }
+
+    /** Runs a call of the system under test, and adds it to the history however it ends. */
+    <R> R record(
+            String function,
+            @Nullable Object key,
+            @Nullable Object argument,
+            Callable<R> call,
+            Function<R, Reply> toReply)
+            throws Exception {
+        begin(
+                function,
+                (key == null ? "" : ",\"key\":" + JsonValues.of(key))
+                        + (argument == null ? "" : ",\"value\":" + JsonValues.of(argument)));
+        HistoryFile.Ending ending = HistoryFile.Ending.INFO;
+        long returnNs = 0;
+        String result = "";
+        try {
+            R returned = call.call();
+            returnNs = clock.nowNs();
+            Reply reply = toReply.apply(returned);
+            result = reply.result() == null ? "" : JsonValues.of(reply.result());
+            ending = reply.hasHeld() ? HistoryFile.Ending.OK : HistoryFile.Ending.REFUSED;
+            return returned;
+        } catch (Exception e) {
+            returnNs = clock.nowNs();
+            ending = hadNoEffect(e) ? HistoryFile.Ending.FAIL : HistoryFile.Ending.INFO;
+            throw e;
+        } finally {
+            end(ending, returnNs, result);
+        }
+    }
+
+    private boolean hadNoEffect(Exception failure) {
+        try {
+            return plan.hadNoEffect.test(failure);
+        } catch (RuntimeException e) {
+            return false; // as for an exception without a message: nothing is proved
+        }
+    }
+
+    private synchronized void begin(String function, String fields) {
+        allow(plan.timeout);
+        if (openCall != null) {
+            throw new AssertionError("'" + function + "' was called within '" + openCall.function()
+                    + "'; a client records one call after the other");
+        }
+        if (name.isEmpty()) {
+            name = all.newName(node());
+        }
+        openCall = new HistoryFile.OpenCall(
+                name, node(), function, fields + (turns.isFinal() ? ",\"final\":true" : ""), clock.nowNs());
+    }
+
+    private synchronized void end(HistoryFile.Ending ending, long returnNs, String result) {
+        allow(plan.timeout);
+        history.addCall(Objects.requireNonNull(openCall), ending, returnNs, result);
+        openCall = null;
+        if (ending == HistoryFile.Ending.INFO) {
+            name = ""; // that call stays open for good
+        }
+    }
+
+    synchronized boolean isGivenUp() {
+        return isGivenUp;
+    }
+
+    /** Gives up the thread if its deadline is before this time. Returns whether it has done so now. */
+    synchronized boolean giveUpIfDueBy(long timeNs) {
+        if (isGivenUp || deadlineNs > timeNs || !thread.isAlive()) {
+            return false;
+        }
+        isGivenUp = true;
+        if (openCall != null) {
+            history.addCall(openCall, HistoryFile.Ending.INFO, 0, "");
+        }
+        history.addError(
+                node(),
+                clock.nowNs(),
+                openCall == null ? "timeout outside a call" : "timeout of " + openCall.function());
+        return true;
+    }
+}

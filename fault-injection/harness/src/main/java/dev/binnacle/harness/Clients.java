@@ -1,0 +1,223 @@
+package dev.binnacle.harness;
+
+import dev.binnacle.harness.nemesis.RunClock;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The clients of a run, and the watchdog that replaces the thread of a client whose call takes too long. */
+final class Clients<C> implements AutoCloseable {
+    private static final long POLL_INTERVAL_MS = 10;
+    private static final Duration NODE_CHECK_INTERVAL = Duration.ofMillis(500);
+
+    /** While so many threads hang for good, no new one is started. */
+    private static final int HANGING_THREADS_MAX = 1_000;
+
+    /** Once a final read has succeeded, the other nodes have this long. Some systems answer only at their leader. */
+    private static final Duration OTHER_FINAL_READS_LIMIT = Duration.ofSeconds(5);
+
+    private final Plan<C> plan;
+    private final NodeCluster cluster;
+    private final RunClock clock;
+    private final HistoryFile history;
+    private final SplittableRandom seeds;
+    private final AtomicLong transactionCount = new AtomicLong();
+    private final AtomicLong nameCount = new AtomicLong();
+    private final AtomicReference<@Nullable Error> abortion = new AtomicReference<>();
+    private final List<Turns<C>> clients = new CopyOnWriteArrayList<>();
+    private final Map<Turns<C>, ClientThread<C>> threads = new LinkedHashMap<>(); // guarded by this
+    private final List<BooleanSupplier> hanging = new ArrayList<>(); // whether each still hangs; guarded by this
+    private volatile boolean isClosed;
+
+    Clients(Plan<C> plan, NodeCluster cluster, RunClock clock, HistoryFile history) {
+        this.plan = plan;
+        this.cluster = cluster;
+        this.clock = clock;
+        this.history = history;
+        this.seeds = new SplittableRandom(plan.seed);
+    }
+
+    /** Waits until each node accepts a client, and prepares the system. Nothing of this is recorded. */
+    void setUp() throws IOException {
+        long endNs = clock.nowNs() + plan.recoveryTimeout.toNanos();
+        for (Node node : cluster.nodes()) {
+            repeat("the first connection", List.of(node), client -> {}, endNs);
+        }
+        repeat("the set-up", cluster.nodes(), plan.setUp, clock.nowNs() + plan.recoveryTimeout.toNanos());
+    }
+
+    private void repeat(String what, List<Node> nodes, Procedure<C> code, long endNs) throws IOException {
+        for (int attempt = 0; ; attempt++) {
+            Node node = nodes.get(attempt % nodes.size());
+            try {
+                Task.run(what + " at " + node, () -> use(node, code)).await(plan.recoveryTimeout);
+                return;
+            } catch (IOException e) {
+                if (Thread.currentThread().isInterrupted() || e.getCause() instanceof Error) {
+                    throw e;
+                }
+                cluster.requireRunning();
+                if (clock.nowNs() > endNs) {
+                    throw e;
+                }
+                clock.waitMs(20 * POLL_INTERVAL_MS);
+            }
+        }
+    }
+
+    private void use(Node node, Procedure<C> code) throws Exception {
+        C client = plan.connect.apply(node);
+        AutoCloseable closer = closerOf(client, node);
+        try (closer) {
+            code.accept(client);
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // closing the server itself would stop the node
+    AutoCloseable closerOf(C client, Node node) {
+        return client instanceof AutoCloseable open && cluster.server(node).orElse(null) != client ? open : () -> {};
+    }
+
+    void start() {
+        for (int index = 0; index < plan.clientCount; index++) {
+            add(cluster.nodes().get(index % plan.nodes.count()));
+        }
+        Task.run("the watchdog", () -> {
+            while (!isClosed) {
+                giveUpThreadsDueBy(clock.nowNs());
+                clock.waitMs(POLL_INTERVAL_MS);
+            }
+        });
+    }
+
+    private synchronized Turns<C> add(Node node) {
+        Turns<C> turns = new Turns<>(plan, clients.size(), node, clock, seeds.split());
+        clients.add(turns);
+        startThread(turns);
+        return turns;
+    }
+
+    private void startThread(Turns<C> turns) {
+        ClientThread<C> thread = new ClientThread<>(this, turns, plan, clock, history);
+        threads.put(turns, thread);
+        thread.thread().start();
+    }
+
+    private synchronized void giveUpThreadsDueBy(long timeNs) {
+        hanging.removeIf(stillHangs -> !stillHangs.getAsBoolean());
+        for (Turns<C> turns : clients) {
+            ClientThread<C> thread = Objects.requireNonNull(threads.get(turns));
+            if (thread.giveUpIfDueBy(timeNs)) {
+                // A blocked socket ignores the interrupt, but not the closing of its client. Either can hang in turn.
+                Task<?> interrupting = Task.run("the interrupt of a client", thread.thread()::interrupt);
+                Task<?> closing = Task.run("the closing of a client", thread::closeClient);
+                hanging.add(() -> thread.thread().isAlive() || !interrupting.isDone() || !closing.isDone());
+                turns.timedOut(plan.timeout);
+            }
+            if (thread.isGivenUp() && !turns.isStopped() && hanging.size() < HANGING_THREADS_MAX) {
+                startThread(turns);
+            }
+        }
+    }
+
+    String newName(Node node) {
+        return node + "/" + nameCount.incrementAndGet();
+    }
+
+    long countTransaction() {
+        return transactionCount.getAndIncrement();
+    }
+
+    /** An error in an operation is a mistake of the test, or an assertion of its own. */
+    void abort(Error error) {
+        abortion.compareAndSet(null, error);
+        clients.forEach(Turns::stop);
+    }
+
+    Optional<Error> abortion() {
+        return Optional.ofNullable(abortion.get());
+    }
+
+    /** Returns false after the limit, an interrupt or an abortion. */
+    boolean await(BooleanSupplier condition, Duration limit) {
+        long endNs = clock.nowNs() + limit.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (!mayWaitUntil(endNs)) {
+                return false;
+            }
+            clock.waitMs(POLL_INTERVAL_MS);
+        }
+        return true;
+    }
+
+    private boolean mayWaitUntil(long endNs) {
+        return clock.nowNs() < endNs && !Thread.currentThread().isInterrupted() && abortion.get() == null;
+    }
+
+    /**
+     * Waits until each operation has succeeded anew, or a node has ended. Returns the numbers of the operations that
+     * have not, counted from 1.
+     */
+    List<Integer> awaitService() {
+        long sinceNs = clock.nowNs();
+        Supplier<List<Integer>> missing = () -> IntStream.range(0, plan.operations.size())
+                .filter(index -> clients.stream().noneMatch(turns -> turns.hasSucceededSince(index, sinceNs)))
+                .mapToObj(index -> index + 1)
+                .toList();
+        long endNs = sinceNs + plan.recoveryTimeout.toNanos();
+        boolean isServing;
+        do {
+            isServing = await(() -> missing.get().isEmpty(), NODE_CHECK_INTERVAL);
+        } while (!isServing && mayWaitUntil(endNs) && cluster.members().stream().allMatch(cluster::isRunning));
+        return missing.get();
+    }
+
+    /** Lets the open operations end or time out. */
+    void stop() {
+        clients.forEach(Turns::stop);
+        if (!await(this::haveThreadsEnded, plan.recoveryTimeout.plus(plan.timeout))) {
+            giveUpThreadsDueBy(Long.MAX_VALUE);
+        }
+    }
+
+    private synchronized boolean haveThreadsEnded() {
+        return threads.values().stream()
+                .allMatch(each -> each.isGivenUp() || !each.thread().isAlive());
+    }
+
+    /** Tries the final read at every node. Returns the nodes at which it has not succeeded. */
+    List<Node> readFinally() {
+        List<Turns<C>> readers = cluster.nodes().stream().map(this::add).toList();
+        Predicate<Turns<C>> hasRead = turns -> turns.hasSucceededSince(0, 0);
+        if (await(() -> readers.stream().anyMatch(hasRead), plan.recoveryTimeout)) {
+            await(
+                    () -> readers.stream().allMatch(hasRead),
+                    Collections.min(List.of(OTHER_FINAL_READS_LIMIT, plan.recoveryTimeout)));
+        }
+        stop();
+        return readers.stream().filter(hasRead.negate()).map(Turns::node).toList();
+    }
+
+    /** After this, no client adds to the history. */
+    @Override
+    public void close() {
+        isClosed = true;
+        clients.forEach(Turns::stop);
+        giveUpThreadsDueBy(Long.MAX_VALUE);
+    }
+}

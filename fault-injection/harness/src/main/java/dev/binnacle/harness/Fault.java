@@ -1,0 +1,191 @@
+package dev.binnacle.harness;
+
+import dev.binnacle.harness.cluster.Verification;
+import dev.binnacle.harness.injection.DiskFaults;
+import dev.binnacle.harness.injection.InjectableFault;
+import dev.binnacle.harness.injection.LinkFault;
+import dev.binnacle.harness.injection.MemberFault;
+import dev.binnacle.harness.injection.ProcessFaults;
+import dev.binnacle.harness.injection.TargetSelector;
+import dev.binnacle.harness.network.LinkImpairment;
+import dev.binnacle.harness.network.Partitions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A fault to inject. Unless {@link #at} gives it a time, it comes again and again at times that the seed determines.
+ *
+ * <p>A target is {@code one}, {@code minority}, {@code majority}, {@code all}, {@code leader}, {@code follower}, a name
+ * such as {@code n2}, or a list such as {@code leader,follower}. The seed decides where that leaves a choice. The words
+ * {@code leader} and {@code follower} need {@link FaultTest#leader}.
+ */
+public final class Fault {
+    /** What a fault needs from the nodes and the machine. */
+    enum Kind {
+        STOP,
+        PAUSE,
+        PARTITION,
+        DELAY,
+        POWER_CUT,
+        OWN,
+        /** Has no end. */
+        ACTION
+    }
+
+    private final Kind kind;
+    private final String name;
+    private final TargetSelector target;
+    private final Function<TargetSelector, InjectableFault<NodeCluster>> injectable;
+    private final @Nullable Duration start;
+    private final @Nullable Duration length;
+
+    private Fault(
+            Kind kind,
+            String name,
+            TargetSelector target,
+            Function<TargetSelector, InjectableFault<NodeCluster>> injectable,
+            @Nullable Duration start,
+            @Nullable Duration length) {
+        this.kind = kind;
+        this.name = name;
+        this.target = target;
+        this.injectable = injectable;
+        this.start = start;
+        this.length = length;
+    }
+
+    private static Fault create(
+            Kind kind, String name, String target, Function<TargetSelector, InjectableFault<NodeCluster>> injectable) {
+        return new Fault(kind, name, new TargetSelector(target.replace(" ", "")), injectable, null, null);
+    }
+
+    /** Ends the targets with SIGKILL, and starts them again with their data. */
+    public static Fault kill(String target) {
+        return create(Kind.STOP, "kill", target, ProcessFaults::kill);
+    }
+
+    /** Asks the targets to end with SIGTERM, kills those that still run after five seconds, and starts them again. */
+    public static Fault restart(String target) {
+        return create(Kind.STOP, "restart", target, ProcessFaults::restart);
+    }
+
+    /** Keeps the targets from running. Nodes in the JVM cannot be paused. */
+    public static Fault pause(String target) {
+        return create(Kind.PAUSE, "pause", target, ProcessFaults::pause);
+    }
+
+    /** Cuts the links between the targets and the other nodes. The clients still reach all nodes. */
+    public static Fault partition(String target) {
+        return create(
+                Kind.PARTITION,
+                "partition",
+                target,
+                chosen -> new LinkFault<>(
+                        "partition",
+                        new LinkImpairment.Cut(),
+                        context -> Partitions.allLinksBetween(context.cluster().members(), chosen.select(context))));
+    }
+
+    /** Delays what the targets send to other nodes, and what they receive from them. */
+    public static Fault delay(String target, Duration delay) {
+        int delayMs = Math.toIntExact(Plan.positive("a delay", delay).toMillis());
+        return create(
+                Kind.DELAY,
+                "delay " + delayMs + "ms",
+                target,
+                chosen -> new LinkFault<>(
+                        "delay",
+                        new LinkImpairment.Delay(delayMs, 0),
+                        context -> Partitions.allLinksOf(context.cluster().members(), chosen.select(context))));
+    }
+
+    /** Like {@link #kill}, and loses what was not synced in {@link Node#directory}. It needs root on Linux. */
+    public static Fault powerCut(String target) {
+        return create(Kind.POWER_CUT, "power-cut", target, DiskFaults::powerCut);
+    }
+
+    /** A fault of your own, with the code that begins it and ends it on each target. */
+    public static Fault of(String name, String target, Procedure<Node> begin, Procedure<Node> end) {
+        return create(Kind.OWN, name, target, chosen -> own(name, chosen, begin, end));
+    }
+
+    /** Something that is done to each target and needs no undoing, such as the promotion of a replica. */
+    public static Fault action(String name, String target, Procedure<Node> action) {
+        return create(Kind.ACTION, name, target, chosen -> own(name, chosen, action, node -> {}));
+    }
+
+    private static InjectableFault<NodeCluster> own(
+            String name, TargetSelector target, Procedure<Node> begin, Procedure<Node> end) {
+        MemberFault.MemberCheck<NodeCluster> trusted =
+                (cluster, member) -> Verification.verified("its code has returned");
+        return new MemberFault<>(
+                name,
+                Set.of(),
+                target,
+                new MemberFault.FaultProcedure<>(
+                        action(name, begin), trusted, action("the end of " + name, end), trusted));
+    }
+
+    private static MemberFault.MemberAction<NodeCluster> action(String name, Procedure<Node> code) {
+        return (cluster, member) -> Task.run(name + " on " + member, () -> code.accept(cluster.node(member)))
+                .await(Task.LIMIT);
+    }
+
+    /** Returns this fault for one fixed time, counted from the moment at which the system first serves. */
+    public Fault at(Duration time) {
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("the time of a fault cannot be negative: " + time);
+        }
+        return new Fault(kind, name, target, injectable, time, length);
+    }
+
+    /** Returns this fault with a fixed length. Otherwise the seed chooses one from one to four seconds. */
+    public Fault lasting(Duration time) {
+        if (kind == Kind.ACTION) {
+            throw new IllegalArgumentException(
+                    "the action " + name + " has no length; Fault.of makes a fault with an end");
+        }
+        return new Fault(kind, name, target, injectable, start, Plan.positive("the length of a fault", time));
+    }
+
+    Kind kind() {
+        return kind;
+    }
+
+    String name() {
+        return name;
+    }
+
+    TargetSelector target() {
+        return target;
+    }
+
+    boolean affectsLinks() {
+        return kind == Kind.PARTITION || kind == Kind.DELAY;
+    }
+
+    boolean needsLeader() {
+        return target.expression().contains("leader") || target.expression().contains("follower");
+    }
+
+    InjectableFault<NodeCluster> on(List<String> nodes) {
+        return injectable.apply(new TargetSelector(String.join(",", nodes)));
+    }
+
+    Optional<Duration> start() {
+        return Optional.ofNullable(start);
+    }
+
+    Optional<Duration> length() {
+        return Optional.ofNullable(length);
+    }
+
+    @Override
+    public String toString() {
+        return name + " " + target.expression();
+    }
+}

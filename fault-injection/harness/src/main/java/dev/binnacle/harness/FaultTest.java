@@ -1,0 +1,202 @@
+package dev.binnacle.harness;
+
+import dev.binnacle.checker.model.Specification;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * A test of a system under faults: it starts the nodes, runs operations on concurrent clients, injects faults, and
+ * checks the recorded history against a model.
+ *
+ * <pre>{@code
+ * Nodes nodes = Nodes.ofCommand(3, node -> List.of("store", "--listen", node.address("client")));
+ * FaultTest.of(nodes, node -> new Client(node.address("client")))
+ *         .operation((client, op) -> op.write("write", op.unique(), client::put))
+ *         .operation((client, op) -> op.read("read", client::get))
+ *         .faults(Fault.kill("one"), Fault.pause("majority"))
+ *         .model("register")
+ *         .run();
+ * }</pre>
+ *
+ * <p>The methods change this object and return it. It is for one thread, but different tests can run in parallel.
+ *
+ * @param <C> the client of the system
+ */
+public final class FaultTest<C> {
+    private static final int CLIENTS_MAX = 1_000;
+
+    /**
+     * What a client does in one turn: usually one call, which it makes through the recorder.
+     *
+     * @param <C> the client of the system
+     */
+    @FunctionalInterface
+    public interface Operation<C> {
+        void run(C client, Recorder recorder) throws Exception;
+    }
+
+    private final Plan<C> plan;
+
+    private FaultTest(Plan<C> plan) {
+        this.plan = plan;
+    }
+
+    /**
+     * Begins the description of a test.
+     *
+     * @param connect opens a client that uses one node. After an exception or a timeout, a client is replaced by a new
+     *     one. It is then closed if it is {@link AutoCloseable}, unless it is the node's {@link Node#server} itself.
+     */
+    public static <C> FaultTest<C> of(Nodes nodes, Call<Node, C> connect) {
+        return new FaultTest<>(new Plan<>(nodes, connect));
+    }
+
+    /** Prepares the system before the first operation. It is repeated on the next node until it throws nothing. */
+    public FaultTest<C> setUp(Procedure<C> setUp) {
+        plan.setUp = setUp;
+        return this;
+    }
+
+    /** Adds an operation. For each turn of a client, the seed chooses one of them, all with the same probability. */
+    public FaultTest<C> operation(Operation<C> operation) {
+        plan.operations.add(operation);
+        return this;
+    }
+
+    /** Sets what a client of each node does at the end, when all faults are over and the other clients have stopped. */
+    public FaultTest<C> finalRead(Operation<C> read) {
+        plan.finalRead = read;
+        return this;
+    }
+
+    /** Sets the wait before the final reads, for a system that needs time to converge. The default is none. */
+    public FaultTest<C> quietTime(Duration time) {
+        plan.quietTime = time;
+        return this;
+    }
+
+    /** Names exceptions that prove that a call had no effect. After all others, its outcome is unknown. */
+    public FaultTest<C> noEffect(Predicate<Exception> hadNoEffect) {
+        plan.hadNoEffect = plan.hadNoEffect.or(hadNoEffect);
+        return this;
+    }
+
+    /** Adds faults. Each is injected at least once, and one that cannot be injected fails the test. */
+    public FaultTest<C> faults(Fault... faults) {
+        plan.faults.addAll(List.of(faults));
+        return this;
+    }
+
+    /** Tells whether a node is the leader now. An exception or a timeout means that it is not. */
+    public FaultTest<C> leader(Call<Node, Boolean> isLeader) {
+        plan.isLeader = isLeader;
+        return this;
+    }
+
+    /**
+     * Names one of the checker's models or workloads, such as {@code register}, {@code list-append} or {@code bank}.
+     */
+    public FaultTest<C> model(String name) {
+        plan.model = name;
+        plan.specification = null;
+        return this;
+    }
+
+    /**
+     * Sets a model of your own. It gets the values as the history's file has them: whole numbers as {@code Long}, null
+     * as {@code Nil.NIL}, collections as lists, and records as maps.
+     */
+    public FaultTest<C> model(Specification<?> specification) {
+        plan.model = "";
+        plan.specification = specification;
+        return this;
+    }
+
+    /** Sets the initial value of a named model, or the total of a bank. Without it, a register is absent at first. */
+    public FaultTest<C> initial(Object value) {
+        plan.initial = value;
+        return this;
+    }
+
+    /** Names a weaker guarantee than the strictest, such as {@code serializable} or {@code sequential}. */
+    public FaultTest<C> consistency(String name) {
+        plan.consistency = name;
+        return this;
+    }
+
+    /** Sets the seed. The default is the system property {@code binnacle.seed}, or else a random number. */
+    public FaultTest<C> seed(long seed) {
+        plan.seed = seed;
+        return this;
+    }
+
+    /** Sets for how long the clients run at least. The default is ten seconds. */
+    public FaultTest<C> duration(Duration time) {
+        plan.duration = Plan.positive("the duration", time);
+        return this;
+    }
+
+    /** Sets the number of clients, which use the nodes in turn. The default is two for each node, and at least six. */
+    public FaultTest<C> clients(int count) {
+        if (count < 1 || count > CLIENTS_MAX) {
+            throw new IllegalArgumentException("a test has 1 to " + CLIENTS_MAX + " clients, not " + count);
+        }
+        plan.clientCount = count;
+        return this;
+    }
+
+    /** Limits the operations that all clients together begin in a second. The default is 200. */
+    public FaultTest<C> rate(int perSecond) {
+        if (perSecond < 1) {
+            throw new IllegalArgumentException("the rate must be at least 1, not " + perSecond);
+        }
+        plan.ratePerSecond = perSecond;
+        return this;
+    }
+
+    /** Sets after how long a call is given up, with an unknown outcome. The default is one second. */
+    public FaultTest<C> timeout(Duration time) {
+        plan.timeout = Plan.positive("the timeout", time);
+        return this;
+    }
+
+    /** Sets how long the system may take to serve, after its start and after a fault. The default is a minute. */
+    public FaultTest<C> recoveryTimeout(Duration time) {
+        plan.recoveryTimeout = Plan.positive("the recovery timeout", time);
+        return this;
+    }
+
+    /** Sets how long the checker may search before the run is undecided. The default is a minute. */
+    public FaultTest<C> checkTimeout(Duration time) {
+        plan.checkTimeout = Plan.positive("the check timeout", time);
+        return this;
+    }
+
+    /** Sets where each run gets a folder for its history, page and logs. The default is {@code target/fault-tests}. */
+    public FaultTest<C> output(Path folder) {
+        plan.output = folder;
+        return this;
+    }
+
+    /**
+     * Runs the test, and prints the verdict if it passes. When this returns or throws, all nodes have ended.
+     *
+     * @throws AssertionError with the explanation, the seed and the page. Its message begins with {@code VIOLATION} if
+     *     the history contradicts the model. It begins with {@code UNDECIDED} if the run proves nothing: too little has
+     *     succeeded, a fault could not be injected, a node has ended by itself, or the thread was interrupted.
+     * @throws IllegalStateException if the test has no operation or no model
+     */
+    public Result run() {
+        if (plan.operations.isEmpty()) {
+            throw new IllegalStateException("the test has no operation; add one with operation(...)");
+        }
+        if (plan.model.isEmpty() && plan.specification == null) {
+            throw new IllegalStateException("the test has no model; name one, as in model(\"register\")");
+        }
+        Result result = new Run<>(plan).execute();
+        System.out.println(result.text());
+        return result;
+    }
+}

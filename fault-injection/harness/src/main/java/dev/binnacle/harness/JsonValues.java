@@ -1,0 +1,121 @@
+package dev.binnacle.harness;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.RecordComponent;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the values of a test as JSON. The library has no dependency for this, so that it fits into any project. */
+final class JsonValues {
+    private static final int DEPTH_MAX = 100;
+
+    private JsonValues() {}
+
+    /**
+     * @throws AssertionError if equal values of this type might not get equal texts, which would falsify the verdict
+     */
+    static String of(@Nullable Object value) {
+        StringBuilder json = new StringBuilder();
+        append(json, value, 0);
+        return json.toString();
+    }
+
+    private static void append(StringBuilder json, @Nullable Object value, int depth) {
+        if (depth > DEPTH_MAX) {
+            throw new AssertionError("cannot record a value that is nested more than " + DEPTH_MAX + " times");
+        } else if (value == null || value instanceof Boolean) {
+            json.append(value);
+        } else if (value instanceof Number number) {
+            boolean isFinite =
+                    !(value instanceof Double || value instanceof Float) || Double.isFinite(number.doubleValue());
+            json.append(isFinite ? number.toString() : "\"" + number + "\"");
+        } else if (value instanceof byte[] bytes) {
+            quote(json, new String(bytes, StandardCharsets.ISO_8859_1)); // keeps different bytes apart
+        } else if (value instanceof Enum<?> constant) {
+            quote(json, constant.name());
+        } else if (value instanceof CharSequence || value instanceof Character || value instanceof UUID) {
+            quote(json, value.toString());
+        } else if (value instanceof Optional<?> optional) {
+            append(json, optional.orElse(null), depth + 1);
+        } else if (value instanceof Map<?, ?> map) {
+            appendMap(json, map, depth);
+        } else if (value instanceof Record record) {
+            appendMap(json, componentsOf(record), depth);
+        } else if (value instanceof Collection<?> items) {
+            appendItems(json, items, depth);
+        } else if (value.getClass().isArray()) {
+            appendItems(
+                    json,
+                    IntStream.range(0, Array.getLength(value))
+                            .mapToObj(i -> Array.get(value, i))
+                            .toList(),
+                    depth);
+        } else {
+            throw new AssertionError("cannot record a value of the type "
+                    + value.getClass().getName() + "; turn it into a number, a text, a list, a map or a record");
+        }
+    }
+
+    /** Equal sets get equal lists, whatever the order of their iteration. */
+    private static void appendItems(StringBuilder json, Collection<?> items, int depth) {
+        List<String> texts = new ArrayList<>(items.size());
+        for (Object item : items) {
+            StringBuilder text = new StringBuilder();
+            append(text, item, depth + 1);
+            texts.add(text.toString());
+        }
+        if (items instanceof Set) {
+            texts.sort(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()));
+        }
+        json.append('[').append(String.join(",", texts)).append(']');
+    }
+
+    private static void appendMap(StringBuilder json, Map<?, ?> map, int depth) {
+        json.append('{');
+        String separator = "";
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+            StringBuilder key = new StringBuilder();
+            append(key, entry.getKey(), depth + 1);
+            json.append(separator).append(key.charAt(0) == '"' ? key : of(key)).append(':');
+            append(json, entry.getValue(), depth + 1);
+            separator = ",";
+        }
+        json.append('}');
+    }
+
+    private static Map<String, Object> componentsOf(Record record) {
+        Map<String, Object> components = new LinkedHashMap<>();
+        for (RecordComponent component : record.getClass().getRecordComponents()) {
+            try {
+                component.getAccessor().trySetAccessible();
+                components.put(component.getName(), component.getAccessor().invoke(record));
+            } catch (ReflectiveOperationException e) {
+                throw new LinkageError("cannot record a " + record.getClass().getName() + ": " + e, e);
+            }
+        }
+        return components;
+    }
+
+    private static void quote(StringBuilder json, String text) {
+        json.append('"');
+        for (int index = 0; index < text.length(); index++) {
+            char character = text.charAt(index);
+            if (character < ' ' || character > '~' || character == '"' || character == '\\') {
+                json.append("\\u").append(Integer.toHexString(0x10000 | character), 1, 5);
+            } else {
+                json.append(character);
+            }
+        }
+        json.append('"');
+    }
+}

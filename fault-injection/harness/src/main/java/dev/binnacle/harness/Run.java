@@ -1,0 +1,147 @@
+package dev.binnacle.harness;
+
+import dev.binnacle.harness.nemesis.FaultRecord;
+import dev.binnacle.harness.nemesis.RunClock;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** One run of a test, from the start of its nodes to its verdict. */
+final class Run<C> {
+    private static final long EXIT_WAIT_SECONDS_MAX = 60;
+
+    private final Plan<C> plan;
+    private final Evidence evidence;
+
+    Run(Plan<C> plan) {
+        this.plan = plan;
+        this.evidence = new Evidence(plan);
+    }
+
+    Result execute() {
+        for (Fault fault : plan.faults) {
+            plan.obstacle(fault)
+                    .ifPresent(reason -> evidence.addProblem("'" + fault + "' cannot be injected: " + reason));
+        }
+        if (!evidence.hasProblems()) {
+            recordUntilExit();
+        }
+        return evidence.judge();
+    }
+
+    /** If the JVM is asked to end, the run is interrupted, and gets the time to end its nodes. */
+    private void recordUntilExit() {
+        Thread runner = Thread.currentThread();
+        CountDownLatch cleaned = new CountDownLatch(1);
+        Thread hook = new Thread(() -> {
+            runner.interrupt();
+            try {
+                cleaned.await(EXIT_WAIT_SECONDS_MAX, TimeUnit.SECONDS);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        });
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            record();
+        } catch (IOException e) {
+            evidence.addProblem(String.valueOf(e.getMessage()), e);
+        } finally {
+            cleaned.countDown();
+            try {
+                Runtime.getRuntime().removeShutdownHook(hook);
+            } catch (IllegalStateException exiting) {
+                runner.interrupt();
+            }
+        }
+    }
+
+    private void record() throws IOException {
+        Path folder = evidence.createFolder();
+        NodeCluster cluster = plan.nodes.newCluster(plan.seed);
+        Workspace workspace = Workspace.open(plan);
+        try (HistoryFile history = evidence.createHistory()) {
+            cluster.start(plan, workspace.directory(), folder);
+            RunClock clock = new RunClock();
+            try (Clients<C> clients = new Clients<>(plan, cluster, clock, history)) {
+                clients.setUp();
+                clients.start();
+                runPhases(cluster, clients, clock, history);
+                clients.abortion().ifPresent(error -> evidence.addProblem("an operation has thrown " + error, error));
+            }
+            if (!Thread.currentThread().isInterrupted()) {
+                cluster.members().stream()
+                        .filter(node -> !history.hasAnswered(node))
+                        .forEach(node -> evidence.addNotJudged(node + ", at which no call has succeeded"));
+                cluster.requireRunning();
+            }
+        } catch (RuntimeException e) {
+            evidence.addProblem("the run has failed: " + e, e); // as when the engine of the containers is gone
+        } finally {
+            cleanUp(cluster, workspace);
+        }
+    }
+
+    private void runPhases(NodeCluster cluster, Clients<C> clients, RunClock clock, HistoryFile history) {
+        if (!requireService(clients, "the start")) {
+            return;
+        }
+        NodeNemesis nemesis = new NodeNemesis(plan, cluster, clients, clock);
+        nemesis.run();
+        for (FaultRecord fault : nemesis.faultRecords()) {
+            if (fault.isInjected()) {
+                history.addFault(nemesis.label(fault), fault.injectedNs(), fault.healedNs());
+                evidence.addFault(nemesis.label(fault), fault.injectedNs(), fault.healedNs());
+            }
+        }
+        nemesis.problems().forEach(evidence::addProblem);
+        clients.await(() -> false, plan.duration.minusNanos(clock.nowNs() - nemesis.scheduleStartNs()));
+        if (requireService(clients, "the end of the faults")) {
+            clients.await(history::hasEnoughAnswers, plan.recoveryTimeout);
+        }
+        clients.stop();
+        if (plan.finalRead != null
+                && clients.abortion().isEmpty()
+                && !Thread.currentThread().isInterrupted()) {
+            clients.await(() -> false, plan.quietTime);
+            List<Node> silent = clients.readFinally();
+            if (silent.size() == plan.nodes.count()) {
+                evidence.addProblem("the final read has succeeded at no node");
+            } else {
+                silent.forEach(node -> evidence.addNotJudged("the final state of " + node + ", whose read has failed"));
+            }
+        }
+    }
+
+    private boolean requireService(Clients<C> clients, String since) {
+        long beginNs = System.nanoTime();
+        List<Integer> missing = clients.awaitService();
+        if (clients.abortion().isEmpty()) {
+            missing.forEach(
+                    number -> evidence.addProblem("operation " + number + " of the test has not succeeded within "
+                            + RunClock.seconds(System.nanoTime() - beginNs) + " after " + since));
+        }
+        return missing.isEmpty();
+    }
+
+    /** No interrupt can cut this short, and it stays set. */
+    private void cleanUp(NodeCluster cluster, Workspace workspace) {
+        Task<List<String>> cleaning = Task.call("the cleaning", () -> {
+            List<String> failures = cluster.close();
+            try {
+                workspace.close();
+            } catch (IOException | UncheckedIOException e) {
+                // A container may have written files as another user, which says nothing about the system.
+                System.err.println("binnacle: cannot remove " + workspace.directory() + ": " + e);
+            }
+            return failures;
+        });
+        cleaning.join()
+                .orElseGet(() ->
+                        List.of("the cleaning has failed: " + cleaning.failure().orElse(null)))
+                .forEach(evidence::addProblem);
+    }
+}
