@@ -114,8 +114,8 @@ class StorageOpenerTest {
             int generation, Evidence evidence, @TempDir Path folder) throws Exception {
         MemberConfig config = firstOfTwo(folder, false);
         StorageOpener<DurableBackend> opener = openerOf(config);
-        var record =
-                new DataDirRecord(5, generation, Origin.EMPTY, 0, Stage.REPLACING, 0, new TreeMap<>(), List.of(), 0);
+        var record = new DataDirRecord(
+                5, generation, Origin.EMPTY, 0, Stage.REPLACING, 0, new TreeMap<>(), List.of(), 0, null);
         new StoreFiles(config).writeRecord(record.encode());
 
         assertThatThrownBy(opener::open)

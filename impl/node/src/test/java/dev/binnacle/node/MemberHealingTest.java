@@ -17,19 +17,22 @@ import dev.binnacle.replication.fake.Scrape;
 import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.peer.PeerRpcCodec.NewGeneration;
+import dev.binnacle.replication.storage.ClusterIds;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.wal.format.WalIdentity;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What a member does when it has lost data. */
 class MemberHealingTest {
-    private static final ClusterMembers CLUSTER = new ClusterMembers(9, Members.voters(1, 2, 3));
+    private static final ClusterMembers CLUSTER = new ClusterMembers(
+            9, Members.voters(1, 2, 3), 0, new PeerRpcCodec.Sender(2, ClusterIds.ofToken("etcd-cluster"), Map.of()));
 
     @RegisterExtension
     final LogLines log = new LogLines(Member.class);
@@ -102,11 +105,13 @@ class MemberHealingTest {
     }
 
     @Test
-    void a_forced_new_cluster_does_not_ask_its_former_members() {
+    void a_forced_new_cluster_does_not_ask_its_former_members_for_data() {
         FakeEnvironment forced = new FakeEnvironment("force-new-cluster=true");
         forced.files.databaseFailure = new DatabaseDamagedException("a wrong checksum", null);
 
         StartedMember member = StartedMember.among(1, 2, 3).restartIn(forced);
+        forced.peerClient.takeRequests().forEach(SentRequest::lose);
+        member.clock.settle();
 
         assertThat(member.termination().exitCode()).isOne();
         assertThat(forced.peerClient.takeRequests()).isEmpty();
@@ -159,9 +164,12 @@ class MemberHealingTest {
     }
 
     private static FakeFiles otherDataDir() {
-        FakeEnvironment environment = new FakeEnvironment();
+        FakeEnvironment environment = new FakeEnvironment(MemberFlags.initialCluster(1, 2));
         environment.random = new SplittableRandom(2); // for another id
-        new StartedMember(environment).stopNow();
+        StartedMember other = new StartedMember(environment);
+        environment.peerClient.takeRequest().lose();
+        other.clock.settle();
+        other.stopNow();
         return environment.files;
     }
 

@@ -110,8 +110,12 @@ class MemberTest {
                 StartedMember.among(1, 2, 3).restartIn(new FakeEnvironment("feature-gates=InitialCorruptCheck=true"));
         assertThat(member.events).isEmpty();
 
-        byte[] otherHash =
-                ByteBuffer.allocate(20).putInt(1).putLong(-1).putLong(1).array();
+        byte[] otherHash = ByteBuffer.allocate(28)
+                .putInt(1)
+                .putLong(-1)
+                .putLong(1)
+                .putLong(1)
+                .array();
         member.environment
                 .peerPort
                 .takeRequests()
@@ -239,15 +243,16 @@ class MemberTest {
     }
 
     @Test
-    void a_member_that_has_forced_a_new_cluster_ends_rather_than_force_it_again() {
+    void a_member_that_has_forced_a_new_cluster_opens_its_files_again_without_forcing() throws Exception {
         StartedMember member = StartedMember.alone().restartIn(new FakeEnvironment("force-new-cluster=true"));
         member.clock.advanceMs(1_000);
-        var failure = new ReopeningNeededException("there is room again", null);
+        byte[] record = member.files.readRecord().orElseThrow();
 
-        member.files.database().breakDown(failure);
-        member.clock.settle();
+        member.files.database().breakDown(new ReopeningNeededException("there is room again", null));
+        member.clock.advanceMs(1_000);
 
-        assertThat(member.termination()).isEqualTo(Termination.ofFailure(failure));
+        assertThat(member.environment.clientPorts).hasSize(2);
+        assertThat(member.files.readRecord().orElseThrow()).isEqualTo(record);
     }
 
     @Test

@@ -4,22 +4,30 @@ import dev.binnacle.raft.Invariant;
 import dev.binnacle.replication.config.ClusterState;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.healing.ClientWrites;
+import dev.binnacle.replication.healing.LoneWatch;
 import dev.binnacle.replication.healing.ReplacementRequest;
+import dev.binnacle.replication.lineage.LogPosition;
 import dev.binnacle.replication.membership.Bootstrap;
+import dev.binnacle.replication.membership.ForceCheck;
 import dev.binnacle.replication.membership.SurvivorRestore;
 import dev.binnacle.replication.peer.PeerClient;
+import dev.binnacle.replication.rules.LoneRules;
 import dev.binnacle.replication.rules.StartRules;
 import dev.binnacle.replication.runtime.Worker;
+import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.replication.storage.StorageOpener;
 import dev.binnacle.statemachine.members.RestoreClock;
+import dev.binnacle.statemachine.metrics.MetricFactory;
 import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.statemachine.storage.DurableState;
 import dev.binnacle.statemachine.storage.ReopeningNeededException;
 import dev.binnacle.wal.format.WalException;
+import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -68,27 +76,8 @@ public final class Member<D extends DurableState> {
     private CompletionStage<?> closed = CompletableFuture.completedFuture(null); // all earlier phases
     private long runningId; // of the data dir of the newest run; 0 if there was none
     private Duration reopenDelay = REOPEN_DELAY_MIN;
+    private List<URI> witnesses = List.of(); // for which it has set its files aside
     private boolean hasStarted;
-
-    private enum State {
-        /** Opens its files, or finds its cluster and creates them. */
-        OPENING,
-        /** Has a {@link MemberRun}. */
-        RUNNING,
-        /** Has lost data or was removed. Asks the others for a new generation or id, and changes no file. */
-        WAITING,
-        /** Has got a new generation or id, and sets its files aside. */
-        REPLACING,
-        ENDED;
-
-        boolean mayFollow(State previous) {
-            return switch (this) {
-                case OPENING, WAITING, ENDED -> previous != this && previous != ENDED;
-                case RUNNING -> previous == OPENING || previous == REPLACING;
-                case REPLACING -> previous == WAITING;
-            };
-        }
-    }
 
     /** One stay in a state. Its steps do not run after it has ended. */
     private static final class Phase {
@@ -137,7 +126,7 @@ public final class Member<D extends DurableState> {
     public static <D extends DurableState> Member<D> start(
             ReplicaConfig config, ReplicaEnvironment<D> environment, Application<D> application, Listener listener) {
         Member<D> member = new Member<>(config, environment, application, listener);
-        member.worker.execute(() -> member.attempt(member::open));
+        member.worker.execute(() -> member.attempt(member::checkForce));
         return member;
     }
 
@@ -173,7 +162,32 @@ public final class Member<D extends DurableState> {
     // ---- start
 
     private void openAgain() {
-        then(enter(State.OPENING, false), done -> open());
+        then(enter(State.OPENING, false), done -> checkForce());
+    }
+
+    private void checkForce() throws IOException, StartException {
+        if (!opener.forcesNewCluster()) {
+            open();
+            return;
+        }
+        environment.files().prepare(); // the files of etcd get their record only now
+        ForceCheck check = new ForceCheck(config, opener.read(), peerClient.addresses());
+        then(peerClient.askForMembers(check.urlsToAsk(), PUBLISH_TIMEOUT, true), answers -> {
+            opener.setForcesNewCluster(false);
+            opener.setForcesNewCluster(
+                    check.allowsForce(answers, () -> opener.open().map(this::positionOf)));
+            attempt(this::open);
+        });
+    }
+
+    /** Closes the files. */
+    private LogPosition positionOf(MemberStorage<D> storage) {
+        try {
+            var unserved = application.open(storage.backend(), new MetricFactory(new PrometheusRegistry()));
+            return ClientWrites.positionOf(storage, unserved.machine(), environment.lineageFile());
+        } finally {
+            storage.close();
+        }
     }
 
     private void open() throws IOException, StartException {
@@ -211,13 +225,15 @@ public final class Member<D extends DurableState> {
             if (restore.names(config)) {
                 var unused = storage.backend().contentHash(); // finds damage before the others give way
             }
-        } finally {
+        } catch (RuntimeException e) {
             storage.close();
+            throw e;
         }
+        LogPosition position = positionOf(storage);
         bootstrap(
                 config,
-                search ->
-                        search.awaitTurn(environment.initialData(), rescue.conflict(), () -> rescue.setFollowing(true)),
+                search -> search.awaitTurn(
+                        environment.initialData(), position, rescue.conflict(), () -> rescue.setFollowing(true)),
                 turn -> {
                     if (turn.isPresent()) {
                         restore.setAside();
@@ -241,7 +257,7 @@ public final class Member<D extends DurableState> {
         if (found.cluster().state() == ClusterState.AUTO) {
             opener.reserveId(found.cluster().otherUrls());
         }
-        bootstrap(found, search -> search.findCluster(environment.initialData()), state -> {
+        bootstrap(found, search -> search.findCluster(environment.initialData(), witnesses), state -> {
             if (state.isPresent()) {
                 run(opener.create(state.get()));
             } else {
@@ -293,7 +309,13 @@ public final class Member<D extends DurableState> {
         });
     }
 
-    private void run(MemberStorage<D> found) throws IOException {
+    private void run(MemberStorage<D> found) throws IOException, StartException {
+        URI rival = found.dataDir().rival();
+        if (rival != null) {
+            found.close();
+            waitForOperator(LoneWatch.waitingFor(rival));
+            return;
+        }
         SurvivorRestore restore = rescue.order();
         MemberStorage<D> opened = restore == null || rescue.isFollowing()
                 ? found
@@ -303,12 +325,17 @@ public final class Member<D extends DurableState> {
                 ? opened.withTermAtLeast(RestoreClock.termAt(environment.clock().wallTimeMs()))
                 : opened;
         runningId = storage.dataDir().id();
-        Bootstrap.warnOfSecondCluster(config, storage);
-
         MemberRun started = MemberRun.assemble(config, environment, application, storage);
+        boolean isForced = opener.forcesNewCluster() && storage.dataDir().origin() == DataDirRecord.Origin.RESTORED;
+        LoneWatch watch = started.newLoneWatch(storage, isForced, peerClient, worker);
+        opener.setForcesNewCluster(false); // a second time would remove the members that were added since
         enter(State.RUNNING, false);
-        phase.closing = isGraceful -> started.stop(worker, isGraceful);
+        phase.closing = isGraceful -> {
+            watch.close();
+            return started.stop(worker, isGraceful);
+        };
         then(started.failure(), this::onNodeFailure);
+        then(watch.objection(), objection -> then(enter(State.WAITING, false), done -> giveWay(objection, watch)));
         if (rescue.isFollowing()) {
             started.keepClientWrites();
             LOG.warn(
@@ -316,27 +343,49 @@ public final class Member<D extends DurableState> {
             resumeRescueWhenAlone();
         }
         then(
-                started.prepare(),
-                prepared -> then(started.connect(), checked -> {
-                    started.start();
-                    if (!hasStarted) {
-                        hasStarted = true;
-                        listener.onStarted(started.isRejoining());
-                    }
-                    then(worker.await(started.ready(), PUBLISH_TIMEOUT), isPublished -> serve(started, isPublished));
-                }));
+                watch.checkFlags().thenCompose(done -> started.prepare()),
+                prepared ->
+                        then(started.connect().thenComposeAsync(done -> watch.askListedMembers(), worker), checked -> {
+                            started.start();
+                            if (!hasStarted) {
+                                hasStarted = true;
+                                listener.onStarted(started.isRejoining());
+                            }
+                            then(
+                                    worker.await(started.ready(), PUBLISH_TIMEOUT),
+                                    isPublished -> serve(started, watch, isPublished));
+                        }));
+    }
+
+    /** The run has stopped, so no client can write any more. */
+    private void giveWay(LoneWatch.Objection objection, LoneWatch watch) throws IOException, StartException {
+        witnesses = objection.witnesses();
+        LoneRules.Action action = watch.actionOn(objection);
+        if (action == LoneRules.Action.START_EMPTY) {
+            heal(
+                    new DataLostException(DataLostException.Evidence.UNUSED_FILES, objection.finding(), witnesses),
+                    Termination.Kind.FAILED_START);
+        } else if (action == LoneRules.Action.GO_ON) {
+            openAgain();
+        } else if (witnesses.isEmpty()) {
+            waitForOperator(objection.finding());
+        } else {
+            opener.storeRival(witnesses.get(0));
+            waitForOperator(LoneWatch.waitingFor(witnesses.get(0)));
+        }
     }
 
     /**
      * A member without a leader accepts calls after some seconds, too: serializable reads and snapshots need no quorum.
      * One that has still to receive the data of its cluster does not.
      */
-    private void serve(MemberRun started, boolean isPublished) {
+    private void serve(MemberRun started, LoneWatch watch, boolean isPublished) {
         if (!isPublished && !started.isHealing()) {
             LOG.warn("timed out waiting for the cluster: until it has a leader, this member serves only serializable"
                     + " reads and snapshots");
         }
-        then(started.mayServeWithoutLeader() ? CompletableFuture.completedFuture(true) : started.ready(), done -> {
+        var ready = started.mayServeWithoutLeader() ? CompletableFuture.completedFuture(true) : started.ready();
+        then(ready.thenComposeAsync(done -> watch.askCallers(), worker), done -> {
             started.acceptCalls();
             LOG.info("ready to serve client requests");
             listener.onReady();
@@ -346,9 +395,7 @@ public final class Member<D extends DurableState> {
     // ---- healing
 
     private void onNodeFailure(Termination reason) {
-        // Opening the files with --force-new-cluster would remove the members that were added since the start.
-        if (reason.cause() instanceof ReopeningNeededException
-                && !config.storage().forcesNewCluster()) {
+        if (reason.cause() instanceof ReopeningNeededException) {
             LOG.warn("{}", reason.reason());
             openAgain();
         } else if (reason.isRemoval() && rescue.isFollowing()) {
@@ -384,7 +431,7 @@ public final class Member<D extends DurableState> {
 
     private void heal(DataLostException loss, Termination.Kind kind) throws IOException, StartException {
         if (loss.evidence() == DataLostException.Evidence.UNUSED_FILES) {
-            LOG.warn("{}; this member has never used its files, and looks for its cluster again", loss.getMessage());
+            LOG.warn("{}; no client has written to this member, so it looks for its cluster again", loss.getMessage());
             opener.setAside(0, 0, config.cluster().otherUrls());
             openAgain();
             return;
@@ -394,12 +441,9 @@ public final class Member<D extends DurableState> {
         }
         Findings files = opener.read();
         Set<URI> urls = ReplacementRequest.urlsToAsk(config, loss, files.record());
-        if (urls.isEmpty() || config.storage().forcesNewCluster()) {
-            String remedy =
-                    "; no other member can send the data again, and no file was changed. Check that all volumes are"
-                            + " mounted. Otherwise restore a backup (binnacle restore). If only the log is lost, you can instead move"
-                            + " the rest of the log away, and continue without its writes (--force-new-cluster)";
-            end(new Termination(kind, loss.getMessage() + remedy, loss), false);
+        Optional<String> remedy = ReplacementRequest.remedyInstead(config, urls, files);
+        if (remedy.isPresent()) {
+            end(new Termination(kind, loss.getMessage() + "; " + remedy.get(), loss), false);
             return;
         }
         // The other members object to the data dir of the last run, or to an empty one.
@@ -542,7 +586,7 @@ public final class Member<D extends DurableState> {
         if (phase.state == State.ENDED) {
             return;
         }
-        log(reason);
+        reason.logTo(LOG);
         var unused = enter(State.ENDED, isGraceful).whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.error("cannot stop in order", failure);
@@ -550,15 +594,5 @@ public final class Member<D extends DurableState> {
             worker.shutDown();
             termination.complete(reason);
         });
-    }
-
-    private static void log(Termination reason) {
-        boolean isFailedStart = reason.kind() == Termination.Kind.FAILED_START;
-        (reason.kind() == Termination.Kind.ORDERLY ? LOG.atInfo() : LOG.atError())
-                .setCause(reason.isBug() ? reason.cause() : null)
-                .log(isFailedStart ? "cannot start: {}" : "stopping: {}", reason.reason());
-        if (reason.cause() != null && !reason.isBug()) {
-            LOG.debug("the cause", reason.cause());
-        }
     }
 }

@@ -6,10 +6,12 @@ import dev.binnacle.replication.consensus.agent.ConsensusAgent;
 import dev.binnacle.replication.feature.ReplicaContext;
 import dev.binnacle.replication.healing.ClientWrites;
 import dev.binnacle.replication.healing.Healing;
+import dev.binnacle.replication.healing.LoneWatch;
 import dev.binnacle.replication.healing.PeerAdmission;
 import dev.binnacle.replication.leadership.Leadership;
 import dev.binnacle.replication.membership.MemberList;
 import dev.binnacle.replication.membership.MembershipRequests;
+import dev.binnacle.replication.peer.PeerClient;
 import dev.binnacle.replication.peer.PeerRequestHandler;
 import dev.binnacle.replication.runtime.AgentRunner;
 import dev.binnacle.replication.runtime.EventLoopAgentRunner;
@@ -41,6 +43,7 @@ final class MemberRun {
     private final ReplicaContext<?> context;
     private final long lastWriteIndex; // of a client, in the log at the start
 
+    private final PeerAdmission admission;
     private final Healing healing;
     private final SnapshotWorker snapshots;
     private final Leadership leadership;
@@ -68,12 +71,12 @@ final class MemberRun {
         this.parts = assembly;
         this.context = assembly.context;
         Worker fileWorker = newWorker("snapshot");
-        PeerAdmission admission = new PeerAdmission(
+        this.admission = new PeerAdmission(
                 storage.dataDir(),
                 environment.files()::writeRecord,
                 config.peerUrls().get(0),
                 this::members,
-                ClientWrites.of(storage, instance.machine(), context.clock()),
+                ClientWrites.of(storage, instance.machine()),
                 this::onFailure);
 
         RecoveredLog recovered = storage.recovered();
@@ -129,6 +132,11 @@ final class MemberRun {
      */
     void keepClientWrites() {
         context.lineage().own().commitThrough(lastWriteIndex);
+    }
+
+    /** @param opened as {@link #assemble} has got it */
+    LoneWatch newLoneWatch(MemberStorage<?> opened, boolean isForced, PeerClient client, Worker worker) {
+        return new LoneWatch(context, admission, opened, isForced, client, worker);
     }
 
     CompletionStage<?> prepare() {

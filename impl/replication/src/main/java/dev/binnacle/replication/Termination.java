@@ -5,6 +5,7 @@ import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.wal.format.WalException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /**
  * Why a member has stopped.
@@ -52,6 +53,15 @@ public record Termination(
                         || cause instanceof WalException
                         || cause instanceof BackendException
                         || cause instanceof DataLostException);
+    }
+
+    void logTo(Logger log) {
+        (kind == Kind.ORDERLY ? log.atInfo() : log.atError())
+                .setCause(isBug() ? cause : null)
+                .log(kind == Kind.FAILED_START ? "cannot start: {}" : "stopping: {}", reason);
+        if (cause != null && !isBug()) {
+            log.debug("the cause", cause);
+        }
     }
 
     private static String messageOf(Throwable failure) {

@@ -175,7 +175,8 @@ final class DryRun {
     private void checkFlags() {
         if (config.storage().forcesNewCluster()) {
             (forecast.otherPeerUrls().isEmpty() ? warnings : problems)
-                    .add("--force-new-cluster removes all other members from the cluster at every start; leave it out");
+                    .add(
+                            "--force-new-cluster removes all other members from the cluster whenever they do not answer at a start; leave it out");
         }
         if (!config.storage().isSynced()) {
             warnings.add(

@@ -37,6 +37,9 @@ public interface PeerHandler {
     /** Returns whether to accept connections of a member: false tells it that it was removed from the cluster. */
     boolean acceptsMember(long memberId);
 
+    /** Called whenever a member of any cluster opens a connection, before that is accepted or refused. */
+    default void onCall(byte[] introduction) {}
+
     /** Called whenever another member refuses a connection. The transport keeps trying to connect. */
     default void onRefused(long byMemberId, HandshakeRefusal reason) {}
 

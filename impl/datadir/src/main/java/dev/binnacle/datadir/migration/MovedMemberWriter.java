@@ -147,7 +147,8 @@ final class MovedMemberWriter {
                 0,
                 new TreeMap<>(),
                 urls,
-                0);
+                0,
+                null);
     }
 
     void writeLog(Path directory) {

@@ -83,7 +83,16 @@ class EtcdReturnTest {
         }
         label = new Label(storage.dataDir().id(), HISTORY);
         var record = new DataDirRecord(
-                label.dataDirId(), 0, Origin.RESTORED, HISTORY, Stage.LABELLING, 0, new TreeMap<>(), List.of(), 0);
+                label.dataDirId(),
+                0,
+                Origin.RESTORED,
+                HISTORY,
+                Stage.LABELLING,
+                0,
+                new TreeMap<>(),
+                List.of(),
+                0,
+                null);
         Files.write(DataDir.at(directory).record(), record.encode());
     }
 

@@ -10,7 +10,6 @@ import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.SnapshotMeta;
-import dev.binnacle.replication.fake.Members;
 import dev.binnacle.replication.healing.ClientWrites;
 import dev.binnacle.replication.runtime.ManualClock;
 import dev.binnacle.replication.storage.DataDirRecord;
@@ -28,7 +27,7 @@ import dev.binnacle.wal.log.RecoveredLog;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 class ClientWritesTest {
@@ -45,7 +44,7 @@ class ClientWritesTest {
         machine.publish();
     }
 
-    private Supplier<ClientWrites> start(boolean isFirstRun, Command inLog) {
+    private BooleanSupplier start(Command inLog) {
         WalIdentity identity = new WalIdentity(9, 1);
         Entry entry = new Entry(1, 1, EntryKind.COMMAND, ProposalHeader.prepend(1, 1, CommandCodec.encode(inLog)));
         var log =
@@ -56,34 +55,33 @@ class ClientWritesTest {
                 new FakeFiles().openLog(identity),
                 database,
                 log,
-                isFirstRun ? Members.voters(1) : List.of());
-        return ClientWrites.of(storage, machine, clock);
+                List.of());
+        return ClientWrites.of(storage, machine);
     }
 
     @Test
-    void the_first_moments_end_after_ten_seconds() {
-        Supplier<ClientWrites> writes = start(true, new Command.SetClusterVersion("3.7.0"));
+    void a_write_counts_as_soon_as_it_is_applied() {
+        BooleanSupplier writes = start(new Command.SetClusterVersion("3.7.0"));
+        assertThat(writes.getAsBoolean()).isFalse();
+
         apply(BareNode.putOf("key"));
 
-        clock.advanceMs(9_999);
-        assertThat(writes.get()).isEqualTo(ClientWrites.OF_FIRST_MOMENTS);
-        clock.advanceMs(1);
-        assertThat(writes.get()).isEqualTo(ClientWrites.LASTING);
+        assertThat(writes.getAsBoolean()).isTrue();
     }
 
     @Test
     void after_a_restart_a_write_lasts_even_before_it_is_applied() {
-        assertThat(start(false, BareNode.putOf("key")).get()).isEqualTo(ClientWrites.LASTING);
+        assertThat(start(BareNode.putOf("key")).getAsBoolean()).isTrue();
     }
 
     @Test
     void a_lease_counts_and_the_entries_of_the_member_itself_do_not() {
-        Supplier<ClientWrites> writes =
-                start(false, new Command.ChangeMembers(new MemberCommand.PublishMember(1, "m1", List.of("url"))));
-        assertThat(writes.get()).isEqualTo(ClientWrites.NONE);
+        BooleanSupplier writes =
+                start(new Command.ChangeMembers(new MemberCommand.PublishMember(1, "m1", List.of("url"))));
+        assertThat(writes.getAsBoolean()).isFalse();
 
         apply(new Command.LeaseGrant(7, 60));
 
-        assertThat(writes.get()).isEqualTo(ClientWrites.LASTING);
+        assertThat(writes.getAsBoolean()).isTrue();
     }
 }

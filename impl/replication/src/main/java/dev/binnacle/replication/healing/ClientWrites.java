@@ -2,37 +2,51 @@ package dev.binnacle.replication.healing;
 
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
-import dev.binnacle.replication.runtime.Clock;
+import dev.binnacle.replication.lineage.LineageFile;
+import dev.binnacle.replication.lineage.LogPosition;
+import dev.binnacle.replication.lineage.OwnLineage;
 import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.replication.storage.MembershipCodec;
 import dev.binnacle.replication.storage.ProposalHeader;
+import dev.binnacle.replication.storage.SmallFile;
 import dev.binnacle.statemachine.StateMachine;
 import dev.binnacle.statemachine.members.MemberCodec;
-import java.time.Duration;
+import dev.binnacle.wal.log.RecoveredLog;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 
 /** What clients have written to a member, which it would lose if it took the data of another cluster. */
-public enum ClientWrites {
-    NONE,
-    /** The member has created its files in this run, less than {@link #FIRST_MOMENTS} ago. */
-    OF_FIRST_MOMENTS,
-    LASTING;
+public final class ClientWrites {
+    private ClientWrites() {}
 
-    /** Former peers that run reach an emptied member well within this time, because they call it every 100 ms. */
-    static final Duration FIRST_MOMENTS = Duration.ofSeconds(10);
-
-    /** Follows a node from its start on. The result is thread-safe. */
-    public static Supplier<ClientWrites> of(MemberStorage<?> storage, StateMachine<?> machine, Clock clock) {
+    /** Whether there are any. Follows a member from its start on, and is thread-safe. */
+    public static BooleanSupplier of(MemberStorage<?> storage, StateMachine<?> machine) {
         // Peers connect before the log has been applied.
         boolean existedAtStart =
                 machine.hasClientWrites() || lastIndexIn(storage.recovered().entries(), machine) > 0;
-        long endNs = clock.nowNs() + (storage.initialMembers().isEmpty() ? 0 : FIRST_MOMENTS.toNanos());
-        return () -> {
-            if (!existedAtStart && !machine.hasClientWrites()) {
-                return NONE;
-            }
-            return clock.nowNs() - endNs < 0 ? OF_FIRST_MOMENTS : LASTING;
-        };
+        return () -> existedAtStart || machine.hasClientWrites();
+    }
+
+    /** For files with which no member runs. Any compacted entry may have been a write. */
+    public static LogPosition positionOf(MemberStorage<?> storage, StateMachine<?> machine, SmallFile lineageFile) {
+        RecoveredLog log = storage.recovered();
+        long commitIndex = Math.max(
+                log.hardState().commitIndex(), storage.backend().applied().index());
+        var own = new OwnLineage(new LineageFile(lineageFile, storage.dataDir().id()), log, commitIndex, new byte[0]);
+        long lastWriteIndex = Math.max(
+                lastIndexIn(log.entries(), machine),
+                machine.hasClientWrites() ? log.snapshot().index() : 0);
+        List<Long> voters =
+                MembershipCodec.membershipOf(storage.membersAfterLog()).voters();
+        boolean wasLeader = log.hardState().votedFor() == storage.serverId()
+                && log.hardState().term() == own.current().newest().term();
+        return new LogPosition(
+                storage.identity().clusterId(),
+                storage.dataDir().restoreId(),
+                own.current(),
+                lastWriteIndex,
+                voters.contains(storage.serverId()) ? voters.size() : 0,
+                wasLeader);
     }
 
     /** The index of the last entry that is a client's write; 0 if there is none. */

@@ -12,6 +12,7 @@ import dev.binnacle.replication.consensus.ConsensusState;
 import dev.binnacle.replication.feature.ReplicaContext;
 import dev.binnacle.replication.lineage.Lineage;
 import dev.binnacle.replication.lineage.LineageGuard;
+import dev.binnacle.replication.lineage.LogPosition;
 import dev.binnacle.replication.peer.DataDirApi;
 import dev.binnacle.replication.peer.PeerNetwork;
 import dev.binnacle.replication.peer.PeerReleases;
@@ -92,7 +93,11 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
     private ClusterMembers describeCluster() {
         List<ClusterMember> members = applier.applied().members();
         DataDirRecord record = admission.record();
-        var sender = new PeerRpcCodec.Sender(identity.memberId(), tokenHash, record.allDataDirs(identity.memberId()));
+        Lineage own = lineage.own().current();
+        long lastWriteIndex = admission.hasWrites() ? own.newest().lastIndex() : 0;
+        var position = new LogPosition(identity.clusterId(), record.restoreId(), own, lastWriteIndex);
+        var sender = new PeerRpcCodec.Sender(
+                identity.memberId(), tokenHash, record.allDataDirs(identity.memberId()), position);
         return new ClusterMembers(identity.clusterId(), members, record.restoreId(), sender);
     }
 
@@ -128,6 +133,16 @@ final class HealingLeader implements DataDirApi, ApplyObserver {
             Introduction.decode(introduction).ifPresent(peer -> releases.onHandshake(memberId, peer.release()));
         }
         return isAdmitted;
+    }
+
+    @Override
+    public void onCall(byte[] introduction) {
+        admission.callers().accept(introduction);
+    }
+
+    @Override
+    public boolean tellsOfRemovals() {
+        return admission.callers().areToldOfRemovals();
     }
 
     @Override

@@ -15,6 +15,7 @@ import dev.binnacle.transport.PeerUrl;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -34,8 +35,9 @@ public final class PeerAdmission {
     private final RecordWriter writer;
     private final URI ownUrl;
     private final Supplier<List<ClusterMember>> members;
-    private final Supplier<ClientWrites> writes;
+    private final BooleanSupplier hasWrites;
     private final Consumer<DataLostException> onLoss;
+    private final Callers callers = new Callers();
     // Written under the lock. Handshakes of known peers only read, so that they never wait for the disk.
     private volatile DataDirRecord record;
     private volatile boolean isLost;
@@ -53,18 +55,26 @@ public final class PeerAdmission {
             RecordWriter writer,
             URI ownUrl,
             Supplier<List<ClusterMember>> members,
-            Supplier<ClientWrites> writes,
+            BooleanSupplier hasWrites,
             Consumer<DataLostException> onLoss) {
         this.record = record;
         this.writer = writer;
         this.ownUrl = ownUrl;
         this.members = members;
-        this.writes = writes;
+        this.hasWrites = hasWrites;
         this.onLoss = onLoss;
     }
 
     public DataDirRecord record() {
         return record;
+    }
+
+    Callers callers() {
+        return callers;
+    }
+
+    boolean hasWrites() {
+        return hasWrites.getAsBoolean();
     }
 
     byte[] introductionFor(long peerId, Release release, Lineage lineage) {
@@ -164,18 +174,21 @@ public final class PeerAdmission {
     }
 
     private Stake stake() {
-        ClientWrites written = writes.get();
-        // The emptied m1 and m2 have begun a cluster together, or m1 has served alone for minutes. Clients may rely on
-        // the writes of that cluster when the former m3 returns.
-        if (!record.peers().isEmpty() || written == ClientWrites.LASTING) {
-            return written == ClientWrites.NONE ? Stake.NO_WRITES : Stake.WRITES;
+        // The only member of a cluster can acknowledge a write at any moment, so it must stop before it can decide.
+        if (record.peers().isEmpty() && members.get().size() == 1) {
+            return Stake.ALONE;
+        }
+        // The emptied m1 and m2 have begun a cluster together. Clients may rely on its writes.
+        if (hasWrites()) {
+            return Stake.WRITES;
         }
         // m1 has started empty while the restored m2 and m3 were off, and has only the entries from its flags. A member
         // that has served, healed or was restored has more than that, even if it has met nobody.
-        boolean isUnused = record.origin() == DataDirRecord.Origin.EMPTY
+        boolean isUnused = record.peers().isEmpty()
+                && record.origin() == DataDirRecord.Origin.EMPTY
                 && record.generation() == 0
                 && members.get().stream().noneMatch(ClusterMember::hasStarted);
-        return isUnused ? Stake.UNUSED : Stake.ALONE;
+        return isUnused ? Stake.UNUSED : Stake.NO_WRITES;
     }
 
     private static String describe(Contact contact) {
@@ -197,7 +210,8 @@ public final class PeerAdmission {
                                 + " empty data dir while the former members run"
                         : "Restore the same backup on every member, or start those whose data you no longer want with an"
                                 + " empty data dir");
-        if (contact == Contact.PEER_LOST) { // a peer that has lost its data heals by itself
+        // A peer that has lost its data heals by itself, and so does a lone member without writes.
+        if (contact == Contact.PEER_LOST || (contact == Contact.STRANGER && !hasWrites())) {
             refusal = reason;
         } else {
             report(reason);

@@ -94,6 +94,21 @@ public final class ReplacementRequest {
         return urls;
     }
 
+    /** What the operator must do if the member cannot or must not ask these URLs for its data. */
+    public static Optional<String> remedyInstead(ReplicaConfig config, Set<URI> urls, Findings files) {
+        if (urls.isEmpty()) {
+            return Optional.of(
+                    "no other member can send the data again, and no file was changed. Check that all volumes are"
+                            + " mounted. Otherwise restore a backup (binnacle restore). If only the log is lost, you can instead move"
+                            + " the rest of the log away, and continue without its writes (--force-new-cluster)");
+        }
+        return config.storage().forcesNewCluster() && !files.isEmpty()
+                ? Optional.of(
+                        "--force-new-cluster keeps this member from giving up its files. Remove the flag to let it"
+                                + " heal. To continue with its data, stop the other members first. If its log is damaged, move that away")
+                : Optional.empty();
+    }
+
     /**
      * Completes without a result if the member that had known this one no longer does: its cluster was deleted, and
      * this member can begin anew. The same holds if a former member has stopped a new cluster, and is off again, or

@@ -87,6 +87,21 @@ public record Lineage(List<TermSpan> spans, long commitIndex) {
                 .firstIndex();
     }
 
+    /** The last entry that both logs have, as far as their terms and marks tell. */
+    long lastSharedIndex(Lineage other) {
+        long index = Math.min(
+                firstDifference(other) - 1,
+                Math.min(newest().lastIndex(), other.newest().lastIndex()));
+        for (TermSpan theirs : other.spans) {
+            for (TermSpan ours : spans) {
+                if (ours.isOfOtherElection(theirs)) {
+                    index = Math.min(index, Math.min(ours.firstIndex(), theirs.firstIndex()) - 1);
+                }
+            }
+        }
+        return index;
+    }
+
     /** The lowest index at which the logs are known to have different terms. It uses that terms never fall in a log. */
     long firstDifference(Lineage other) {
         long index = NO_DIFFERENCE;

@@ -3,16 +3,16 @@ package dev.binnacle.replication.membership;
 import dev.binnacle.replication.config.ClusterState;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.healing.Callers;
+import dev.binnacle.replication.lineage.LogPosition;
 import dev.binnacle.replication.peer.EmptyMemberHandler;
 import dev.binnacle.replication.peer.PeerClient;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.runtime.Clock;
 import dev.binnacle.replication.runtime.Worker;
-import dev.binnacle.replication.storage.ClusterIds;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.replication.storage.InitialState;
-import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.wal.format.WalIdentity;
 import java.io.IOException;
@@ -54,10 +54,13 @@ public final class Bootstrap {
     private final Clock clock;
     private final ReplicaConfig config;
     private final Ports ports;
+    private final Callers callers = new Callers();
     private final CompletableFuture<Optional<InitialState>> result = new CompletableFuture<>();
     private String reported = "";
     private long reportedNs;
     private boolean isVolumeClear;
+    private String ofBackup = ""; // why it allows no founding
+    private long ofBackupNs;
 
     /** The ports of a member that waits. The first call opens each. */
     public interface Ports {
@@ -83,8 +86,11 @@ public final class Bootstrap {
     /**
      * Completes with the state for new files, or without one if the member must look at its files again. Fails with a
      * {@link StartException}, or with a {@link DataLostException} if the member must heal.
+     *
+     * @param witnesses have called this member before it has set its files aside
      */
-    public CompletableFuture<Optional<InitialState>> findCluster(InitialData data) {
+    public CompletableFuture<Optional<InitialState>> findCluster(InitialData data, List<URI> witnesses) {
+        callers.add(witnesses);
         return withOwnName(() -> ask(new FoundingRounds(config, files, client.addresses(), data.source()), data));
     }
 
@@ -94,13 +100,14 @@ public final class Bootstrap {
      *
      * @param conflict why the survivor must not run with the other members; empty if it may
      */
-    public CompletableFuture<Optional<InitialState>> awaitTurn(InitialData data, String conflict, Runnable onFollow) {
+    public CompletableFuture<Optional<InitialState>> awaitTurn(
+            InitialData data, LogPosition position, String conflict, Runnable onFollow) {
         run(() -> requireFlagsForRestore(data));
         return withOwnName(() -> {
             InitialState ofFlags = InitialState.ofNewCluster(config, client.addresses());
             SurvivorRule rule =
-                    new SurvivorRule(config, ofFlags, data.fromSurvivor().orElseThrow(), data.source());
-            ports.answerPeers(new EmptyMemberHandler(rule.own()));
+                    new SurvivorRule(config, ofFlags, data.fromSurvivor().orElseThrow(), data.source(), position);
+            ports.answerPeers(new EmptyMemberHandler(rule.own(), callers));
             askForTurn(rule, ofFlags, conflict, onFollow);
         });
     }
@@ -138,24 +145,6 @@ public final class Bootstrap {
         if (survivor != null && !config.cluster().initialMembers().containsKey(survivor)) {
             throw new StartException(
                     "--initial-restore names the member \"" + survivor + "\", which --initial-cluster does not list");
-        }
-    }
-
-    /**
-     * A member that lists only itself asks nobody when it is empty. Its peers stop the cluster that it then begins, but
-     * only if that cluster has their id. A restore with the list of all members has given them another id.
-     */
-    public static void warnOfSecondCluster(ReplicaConfig config, MemberStorage<?> storage) {
-        List<String> urls = config.peerUrls().stream().map(URI::toString).toList();
-        long idOfFlags = ClusterIds.ofCluster(
-                List.of(ClusterIds.ofInitialMember(urls, config.cluster().token())));
-        if (config.cluster().otherUrls().isEmpty()
-                && config.cluster().state() != ClusterState.EXISTING
-                && storage.dataDir().restoreId() != 0
-                && !storage.dataDir().peerUrls().isEmpty()
-                && storage.identity().clusterId() != idOfFlags) {
-            LOG.warn("--initial-cluster lists only this member, but its restored cluster has more. If this member lost"
-                    + " its disk, it would begin a second cluster. List all members there, unless you use discovery");
         }
     }
 
@@ -211,9 +200,9 @@ public final class Bootstrap {
     }
 
     private void ask(FoundingRounds rounds, InitialData data) {
-        boolean awaitsAll = config.cluster().state() != ClusterState.EXISTING;
+        rounds.addCallers(callers.take());
         long deadlineNs = clock.nowNs() + REQUEST_TIMEOUT.toNanos();
-        var unused = client.askForMembers(rounds.urlsToAsk(), REQUEST_TIMEOUT, awaitsAll)
+        var unused = client.askForMembers(rounds.urlsToAsk(), REQUEST_TIMEOUT, rounds.awaitsAll())
                 .thenAccept(answers -> run(() -> follow(
                         rounds.decide(answers, clock.nowNs() - deadlineNs >= 0, otherData(data)), rounds, data)));
     }
@@ -226,7 +215,7 @@ public final class Bootstrap {
             case JOIN -> result.complete(Optional.of(state));
             case BEGIN -> {
                 requireFlagsForRestore(data);
-                if (rounds.isAuto()) {
+                if (files.isEmpty()) {
                     found(state, rounds, data);
                 } else {
                     result.complete(Optional.of(state));
@@ -251,7 +240,7 @@ public final class Bootstrap {
     private void askLater(String reason, Duration delay, FoundingRounds rounds, InitialData data)
             throws StartException {
         if (files.isEmpty() && isVolumeClear) {
-            ports.answerPeers(new EmptyMemberHandler(rounds.own()));
+            ports.answerPeers(new EmptyMemberHandler(rounds.own(), callers));
         }
         report(reason);
         runAfter(delay, () -> ask(rounds, data));
@@ -272,14 +261,17 @@ public final class Bootstrap {
                         data);
                 return;
             }
-            Optional<String> obstacle = data.obstacle();
-            if (obstacle.isPresent()) {
-                askLater("all members are empty, but " + obstacle.get(), DATA_RETRY, rounds, data);
+            if (!isAllowedByBackup(data)) {
+                String plan = rounds.isAuto() ? "all members are empty" : "it would found a new cluster";
+                askLater(plan + ", but " + ofBackup, RETRY, rounds, data);
             } else if (data.source().isEmpty()) {
-                LOG.info("all initial members are empty, so this member is founding a new cluster");
+                LOG.info(
+                        rounds.isAuto()
+                                ? "all initial members are empty, so this member is founding a new cluster"
+                                : "this member is founding a new cluster");
                 result.complete(Optional.of(state));
             } else {
-                ports.answerPeers(new EmptyMemberHandler(rounds.own()));
+                ports.answerPeers(new EmptyMemberHandler(rounds.own(), callers));
                 report("all members are empty, and this member restores " + data.source());
                 data.restore(
                         state.members(),
@@ -293,9 +285,24 @@ public final class Bootstrap {
                 result.complete(Optional.empty());
             }
         } catch (IOException e) {
-            askLater(
-                    "all members are empty, but it cannot use the backup: " + e.getMessage(), DATA_RETRY, rounds, data);
+            if (rounds.isAuto() || !ofBackup.isEmpty()) {
+                ofBackup = "it cannot use the backup: " + e.getMessage();
+                ofBackupNs = clock.nowNs();
+                found(state, rounds, data);
+            } else { // the state new waits for nothing that is off, and the bucket may not exist yet
+                LOG.warn("this member founds a new cluster, although it cannot read its backup: {}", e.getMessage());
+                result.complete(Optional.of(state));
+            }
         }
+    }
+
+    /** The other members are asked more often than the backup, because they may heal this one. */
+    private boolean isAllowedByBackup(InitialData data) throws IOException {
+        if (ofBackup.isEmpty() || clock.nowNs() - ofBackupNs >= DATA_RETRY.toNanos()) {
+            ofBackup = data.obstacle().orElse("");
+            ofBackupNs = clock.nowNs();
+        }
+        return ofBackup.isEmpty();
     }
 
     private void askForAddition(WalIdentity removed, List<URI> urls) throws StartException {

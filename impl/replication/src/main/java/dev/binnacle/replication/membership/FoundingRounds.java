@@ -25,14 +25,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** Turns the answers of the peers, round after round, into the findings on which {@link FoundingRules} decides. */
 final class FoundingRounds {
     /** With little processor time, a new JVM can spend a whole timeout on loading the code for its first request. */
     private static final int ATTEMPT_COUNT = 3;
+
+    private static final int CALLER_COUNT_MAX = 16;
 
     private final ReplicaConfig config;
     private final Findings files;
@@ -43,6 +48,10 @@ final class FoundingRounds {
     /** The last answer from each URL. One that speaks against a founding still does when its sender falls silent. */
     private final SortedMap<URI, ClusterMembers> lastReplies = new TreeMap<>();
 
+    /** Those that the flags do not list: callers of a member that lists only itself, and restored members. */
+    private final SortedSet<URI> otherUrls = new TreeSet<>();
+
+    private boolean wasCalled;
     private Map<Long, KnownDataDir> previousRound = Map.of();
     private int roundCount;
 
@@ -100,7 +109,22 @@ final class FoundingRounds {
 
     /** A founder that was killed while it wrote its first entries has asked already, and only completes them. */
     List<URI> urlsToAsk() {
-        return mustJoin() || files.isEmpty() ? config.cluster().otherUrls() : List.of();
+        Set<URI> urls = new TreeSet<>(otherUrls);
+        urls.addAll(config.cluster().otherUrls());
+        return mustJoin() || files.isEmpty() ? List.copyOf(urls) : List.of();
+    }
+
+    /** With the state existing, the first answer of a cluster is enough, unless that cluster was restored. */
+    boolean awaitsAll() {
+        return !has(ClusterState.EXISTING) || !otherUrls.isEmpty();
+    }
+
+    /** A member that lists only itself, as kubeadm's do, learns of its cluster only because that calls it. */
+    void addCallers(List<URI> urls) {
+        if (config.cluster().otherUrls().isEmpty() && !urls.isEmpty() && otherUrls.size() < CALLER_COUNT_MAX) {
+            otherUrls.addAll(urls);
+            wasCalled = true;
+        }
     }
 
     /**
@@ -112,9 +136,16 @@ final class FoundingRounds {
         lastReplies.putAll(answers.replies());
         found.clear();
         findWitness(answers);
+        findUnheard(answers);
         // m4 starts with the flags that member add has printed. But if m4 has run before, it heals as any other member.
         if (has(ClusterState.EXISTING) && found.isEmpty()) {
             return joinExisting(answers);
+        }
+        if (wasCalled && answers.replies().isEmpty()) {
+            note(
+                    Finding.CALLED,
+                    "a cluster has called it, and no longer answers" + describeFailures(answers)
+                            + ". Start that cluster. To begin a new one instead, restart this member");
         }
         // The operator has restored m1, and m2 has the former data. The empty m3 cannot know which data is wanted.
         if (countClusters(answers) > 1) {
@@ -126,10 +157,10 @@ final class FoundingRounds {
         // The chart has added m4, which starts with the same state as all others, and has an id from the leader.
         for (ClusterMembers cluster : answers.clusters().values()) {
             selfIn(cluster)
-                    .filter(self -> mustJoin() || wasAdded(self, cluster))
+                    .filter(self -> (mustJoin() && !found.containsKey(Finding.UNHEARD)) || wasAdded(self, cluster))
                     .ifPresent(self -> note(Finding.ADDED, joining(cluster, self.memberId())));
         }
-        if (mustJoin()) {
+        if (mustJoin() && !found.containsKey(Finding.UNHEARD)) {
             note(
                     Finding.HAS_JOINED,
                     "it has joined a cluster, and no member of that cluster answers" + describeFailures(answers));
@@ -185,6 +216,31 @@ final class FoundingRounds {
     }
 
     /**
+     * A restored cluster begins without any memory of its members. m1 and m2 have acknowledged a write, m2 has lost its
+     * disk, and m3 starts for the first time. Only m1 knows that m2 has run. The state auto awaits all members anyway.
+     */
+    private void findUnheard(Answers answers) {
+        for (ClusterMembers cluster : lastReplies.values()) {
+            ClusterMember self = selfIn(cluster).orElse(null);
+            if (self == null || wasAdded(self, cluster) || cluster.restoreId() == 0 || isAuto() || !files.isEmpty()) {
+                continue;
+            }
+            otherUrls.addAll(DataDirRecord.urlsOfOthers(cluster.members(), self.memberId()));
+            cluster.members().stream()
+                    .filter(member -> member.memberId() != self.memberId())
+                    .filter(member -> Collections.disjoint(
+                            PeerAddresses.urlsOf(member), answers.replies().keySet()))
+                    .findFirst()
+                    .ifPresent(member -> note(
+                            Finding.UNHEARD,
+                            "it needs an answer from " + String.join(",", member.peerUrls())
+                                    + ", because any member of the restored cluster may know that this one has run"
+                                    + " before. Start that member, or remove it. If this member has never run since the"
+                                    + " restore, you can also restore the same backup for it"));
+        }
+    }
+
+    /**
      * Whether {@code etcdctl member add} has made this member, and it has not yet published its name. The members that
      * etcdutl has restored have no names either. Their ids show that they are founders, so one answer is not enough for
      * them: with another peer, the member may have acknowledged writes already.
@@ -227,19 +283,11 @@ final class FoundingRounds {
                 .isPresent();
     }
 
-    /**
-     * Whether the flags ask for a new cluster in place of this one. A cluster stores no token. An id that follows from
-     * this member's token proves that it is the same. A restore or a change of the members may have left no such id,
-     * so the token of the sender decides then.
-     */
+    /** Whether the flags ask for a new cluster in place of this one. */
     private boolean hasOtherToken(ClusterMembers cluster) {
-        String token = config.cluster().token();
-        boolean isFoundedWithToken = cluster.clusterId() == ofFlags.identity().clusterId()
-                || cluster.members().stream()
-                        .anyMatch(member -> member.memberId() == ClusterIds.ofInitialMember(member.peerUrls(), token));
         return !has(ClusterState.EXISTING)
-                && !isFoundedWithToken
-                && cluster.sender().plan() != ClusterIds.ofToken(token);
+                && cluster.clusterId() != ofFlags.identity().clusterId()
+                && !cluster.hasToken(config.cluster().token());
     }
 
     static InitialState joining(ClusterMembers cluster, long memberId) {

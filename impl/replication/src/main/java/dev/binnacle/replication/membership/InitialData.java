@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** What a cluster contains when it is founded with the state {@code auto}. The methods may wait for files. */
+/** What a cluster contains when it is founded. The methods may wait for files. */
 public interface InitialData {
     /** An empty cluster, against which nothing speaks. */
     InitialData NONE = new InitialData() {};
@@ -21,7 +21,7 @@ public interface InitialData {
         return Optional.empty();
     }
 
-    /** Why no cluster may be founded although all members are empty, with the remedy. */
+    /** Why no cluster may be founded although no member objects, with the remedy. */
     default Optional<String> obstacle() throws IOException {
         return Optional.empty();
     }

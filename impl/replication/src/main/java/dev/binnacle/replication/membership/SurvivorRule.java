@@ -1,6 +1,7 @@
 package dev.binnacle.replication.membership;
 
 import dev.binnacle.replication.config.ReplicaConfig;
+import dev.binnacle.replication.lineage.LogPosition;
 import dev.binnacle.replication.peer.PeerClient.Answers;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
@@ -11,7 +12,9 @@ import dev.binnacle.statemachine.members.ClusterMember;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Decides when a member sets outdated data aside for a {@link SurvivorRestore}. All initial members must wait with the
@@ -21,15 +24,22 @@ import java.util.Optional;
 final class SurvivorRule {
     private final SurvivorRestore restore;
     private final InitialState ofFlags;
+    private final String ownName;
     private final boolean isSurvivor;
     private final Sender own;
 
-    /** @param source as {@link InitialData#source} */
-    SurvivorRule(ReplicaConfig config, InitialState ofFlags, SurvivorRestore restore, String source) {
+    /**
+     * @param source as {@link InitialData#source}
+     * @param position of the data of this member
+     */
+    SurvivorRule(
+            ReplicaConfig config, InitialState ofFlags, SurvivorRestore restore, String source, LogPosition position) {
         this.restore = restore;
         this.ofFlags = ofFlags;
+        this.ownName = config.cluster().memberName();
         this.isSurvivor = restore.names(config);
-        this.own = new Sender(ofFlags.identity().memberId(), ClusterIds.ofPlan(ofFlags.members(), source), Map.of());
+        this.own = new Sender(
+                ofFlags.identity().memberId(), ClusterIds.ofPlan(ofFlags.members(), source), Map.of(), position);
     }
 
     /** What this member answers meanwhile. It names no data dir, so that no founder counts it as empty. */
@@ -70,10 +80,51 @@ final class SurvivorRule {
                 .map(ClusterMembers::sender)
                 .filter(sender -> sender.plan() == own.plan())
                 .forEach(sender -> waiting.put(sender.memberId(), sender));
-        return ofFlags.members().stream()
-                .filter(member -> member.memberId() != own.memberId())
-                .flatMap(member -> obstacleOf(member, waiting).stream())
-                .findFirst();
+        return newerMember(waiting)
+                .or(() -> ofFlags.members().stream()
+                        .filter(member -> member.memberId() != own.memberId())
+                        .flatMap(member -> obstacleOf(member, waiting).stream())
+                        .findFirst());
+    }
+
+    /** Every member compares, so that none sets its data aside and the operator can still take the flag away. */
+    private Optional<String> newerMember(Map<Long, Sender> waiting) {
+        Map<String, LogPosition> positions = new TreeMap<>();
+        for (ClusterMember member : ofFlags.members()) {
+            Sender sender = member.memberId() == own.memberId() ? own : waiting.get(member.memberId());
+            if (sender == null) {
+                return Optional.empty(); // the member waits for that answer first
+            }
+            Optional.ofNullable(sender.position()).ifPresent(position -> positions.put(member.name(), position));
+        }
+        List<LogPosition> all = List.copyOf(positions.values());
+        LogPosition ofSurvivor = positions.get(restore.survivorName());
+        String newer = null;
+        String withTail = null;
+        for (Map.Entry<String, LogPosition> other : positions.entrySet()) {
+            LogPosition position = other.getValue();
+            if (ofSurvivor == null || !position.isNewerThan(ofSurvivor)) {
+                continue;
+            }
+            if (position.hasOnlyTailBeyond(ofSurvivor, all)) {
+                withTail = other.getKey();
+            } else if (newer == null || position.isNewerThan(Objects.requireNonNull(positions.get(newer)))) {
+                newer = other.getKey();
+            }
+        }
+        if (newer != null) {
+            return Optional.of("The member " + newer + " has writes that the survivor " + restore.survivorName()
+                    + " lacks. Name " + newer + " as the survivor. To give these writes up, start " + newer
+                    + " with an empty data dir");
+        }
+        // That member goes first, because it needs the positions of the others to see that its tail may go.
+        return Optional.ofNullable(withTail)
+                .filter(name -> !name.equals(ownName))
+                .map(SurvivorRule::awaiting);
+    }
+
+    private static String awaiting(String name) {
+        return "The member " + name + " has not set its own data aside yet, and its log says why";
     }
 
     private Optional<String> obstacleOf(ClusterMember member, Map<Long, Sender> waiting) {
@@ -88,9 +139,6 @@ final class SurvivorRule {
             return Optional.of(
                     "The survivor " + member.name() + " has no data. Mount its volume, or name another member");
         }
-        return isSurvivor && hasData
-                ? Optional.of(
-                        "The member " + member.name() + " has not set its own data aside yet, and its log says why")
-                : Optional.empty();
+        return isSurvivor && hasData ? Optional.of(awaiting(member.name())) : Optional.empty();
     }
 }

@@ -22,6 +22,14 @@ public interface DataDirApi {
         return false;
     }
 
+    /** As {@link dev.binnacle.transport.PeerHandler#onCall}. */
+    default void onCall(byte[] introduction) {}
+
+    /** Whether a member that this one has removed may be told so, which stops it. */
+    default boolean tellsOfRemovals() {
+        return true;
+    }
+
     /** Whether the core may get a message with this stamp. Consensus thread only. */
     default boolean passes(Message message, byte[] stamp) {
         return true;

@@ -5,9 +5,15 @@ import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.transport.PeerHttpResponse;
 import dev.binnacle.transport.Responder;
+import java.util.function.Consumer;
 
 /** The peer port of a member that has no data and looks for its cluster. It only says that the member is empty. */
-public record EmptyMemberHandler(PeerRpcCodec.Sender sender) implements PeerHandler {
+public record EmptyMemberHandler(PeerRpcCodec.Sender sender, Consumer<byte[]> callers) implements PeerHandler {
+    @Override
+    public void onCall(byte[] introduction) {
+        callers.accept(introduction);
+    }
+
     @Override
     public void onRequest(long fromMemberId, int method, byte[] body, Responder responder) {
         if (method == PeerRpcCodec.MEMBERS.method()) {

@@ -45,6 +45,15 @@ public final class PeerClient implements AutoCloseable {
             clusters.values().removeIf(reply -> reply.members().isEmpty());
             return clusters;
         }
+
+        /** The ids of the members that have answered for the same cluster as this one. */
+        public List<Long> sendersOf(ClusterMembers cluster) {
+            return replies.values().stream()
+                    .filter(reply ->
+                            reply.clusterId() == cluster.clusterId() && reply.restoreId() == cluster.restoreId())
+                    .map(reply -> reply.sender().memberId())
+                    .toList();
+        }
     }
 
     /**

@@ -84,12 +84,17 @@ public final class PeerRequestHandler implements PeerHandler {
     @Override
     public boolean acceptsMember(long memberId) {
         AppliedState applied = appliedState.get();
-        if (!applied.isRemovedMember(memberId)) {
+        if (!applied.isRemovedMember(memberId) || !dataDirs.tellsOfRemovals()) {
             return true;
         }
         List<ClusterMember> voters =
                 applied.members().stream().filter(each -> !each.isLearner()).toList();
         return voters.size() == 1 && voters.get(0).memberId() != peers.ownId();
+    }
+
+    @Override
+    public void onCall(byte[] introduction) {
+        dataDirs.onCall(introduction);
     }
 
     @Override

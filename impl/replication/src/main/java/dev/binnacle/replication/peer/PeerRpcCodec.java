@@ -1,6 +1,8 @@
 package dev.binnacle.replication.peer;
 
+import dev.binnacle.replication.lineage.LogPosition;
 import dev.binnacle.replication.peer.PeerRequest.Codec;
+import dev.binnacle.replication.storage.ClusterIds;
 import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.members.MemberCodec;
@@ -9,9 +11,11 @@ import dev.binnacle.statemachine.request.RequestFailure;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The encodings that several peer requests share, and the two requests of a member that does not run yet. All numbers
@@ -90,25 +94,48 @@ public final class PeerRpcCodec {
      *
      * @param plan a hash of the cluster that an empty member would found, or of the token of a running member
      * @param dataDirs that of the sender, and those with which it knows other members, by member id
+     * @param position of the sender's data; null if it has none, and from the previous release
      */
-    public record Sender(long memberId, long plan, Map<Long, KnownDataDir> dataDirs) {
+    public record Sender(
+            long memberId,
+            long plan,
+            Map<Long, KnownDataDir> dataDirs,
+            @Nullable LogPosition position) {
         public static final Sender UNKNOWN = new Sender(0, 0, Map.of());
 
-        /** The id (8), the plan (8), a count (4), and for each data dir its member (8), generation (4) and id (8). */
+        public Sender(long memberId, long plan, Map<Long, KnownDataDir> dataDirs) {
+            this(memberId, plan, dataDirs, null);
+        }
+
+        /** Whether the sender is known to have a write that continues the log at {@code other}. */
+        public boolean isNewerThan(@Nullable LogPosition other) {
+            return position != null && other != null && position.isNewerThan(other);
+        }
+
+        /**
+         * The id (8), the plan (8), a count (4), for each data dir its member (8), generation (4) and id (8), and the
+         * position.
+         */
         private byte[] encode() {
-            ByteBuffer buffer = ByteBuffer.allocate((1 + dataDirs.size()) * (2 * Long.BYTES + Integer.BYTES));
+            byte[] rest = position == null ? new byte[0] : position.encode();
+            ByteBuffer buffer =
+                    ByteBuffer.allocate((1 + dataDirs.size()) * (2 * Long.BYTES + Integer.BYTES) + rest.length);
             buffer.putLong(memberId).putLong(plan).putInt(dataDirs.size());
             dataDirs.forEach(
                     (id, known) -> buffer.putLong(id).putInt(known.generation()).putLong(known.id()));
-            return buffer.array();
+            return buffer.put(rest).array();
         }
 
         private static Sender decode(ByteBuffer buffer) {
-            Sender sender = new Sender(buffer.getLong(), buffer.getLong(), new TreeMap<>());
+            long memberId = buffer.getLong();
+            long plan = buffer.getLong();
+            Map<Long, KnownDataDir> dataDirs = new TreeMap<>();
             for (int count = buffer.getInt(); count > 0; count--) {
-                sender.dataDirs.put(buffer.getLong(), new KnownDataDir(buffer.getInt(), buffer.getLong()));
+                dataDirs.put(buffer.getLong(), new KnownDataDir(buffer.getInt(), buffer.getLong()));
             }
-            return sender;
+            byte[] rest = new byte[buffer.remaining()];
+            buffer.get(rest);
+            return new Sender(memberId, plan, dataDirs, rest.length == 0 ? null : LogPosition.decode(rest));
         }
     }
 
@@ -125,6 +152,31 @@ public final class PeerRpcCodec {
         /** Whether the sender has no data, and belongs to no cluster. */
         public boolean isOfEmptyMember() {
             return clusterId == 0;
+        }
+
+        /** Whether the sender has met this member, or has its published name. */
+        public boolean knows(ClusterMember member) {
+            return member.hasStarted() || sender.dataDirs.containsKey(member.memberId());
+        }
+
+        /**
+         * A cluster stores no token. An id that follows from the token proves that it is the same. A restore or a
+         * change of the members may have left no such id, so the token in the flags of the sender decides then.
+         */
+        public boolean hasToken(String token) {
+            return sender.plan == ClusterIds.ofToken(token)
+                    || members.stream()
+                            .anyMatch(member ->
+                                    member.memberId() == ClusterIds.ofInitialMember(member.peerUrls(), token));
+        }
+
+        /** Whether these members are a majority of the voters. */
+        public boolean isMajority(Collection<Long> memberIds) {
+            List<Long> voters = members.stream()
+                    .filter(member -> !member.isLearner())
+                    .map(ClusterMember::memberId)
+                    .toList();
+            return 2 * voters.stream().filter(memberIds::contains).count() > voters.size();
         }
 
         /** For the replies to other requests, which have only the members. */

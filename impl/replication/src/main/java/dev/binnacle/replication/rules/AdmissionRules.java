@@ -23,10 +23,10 @@ public final class AdmissionRules {
 
     /** What this member would lose with its files. The first that applies counts. */
     public enum Stake {
+        /** It is the only member of its cluster, and has met no peer. {@link LoneRules} decides what becomes of it. */
+        ALONE,
         /** It has only the entries from its flags, and has met no peer. */
         UNUSED,
-        /** It has met no peer, and has no write of a client, or only those of the first moments of its first run. */
-        ALONE,
         WRITES,
         NO_WRITES
     }
@@ -51,9 +51,9 @@ public final class AdmissionRules {
             case PEER_RESTORED -> stake == Stake.UNUSED ? Action.START_EMPTY : Action.REFUSE;
             case STRANGER ->
                 switch (stake) {
-                    case UNUSED, ALONE -> Action.HEAL;
+                    case UNUSED -> Action.HEAL;
                     case NO_WRITES -> Action.PAUSE;
-                    case WRITES -> Action.REFUSE;
+                    case ALONE, WRITES -> Action.REFUSE;
                 };
         };
     }

@@ -15,7 +15,7 @@ public final class FoundingRules {
         HEAL,
         JOIN,
         ASK_AGAIN,
-        /** With the state auto, only if the backup allows it. */
+        /** Only if the backup allows it. */
         BEGIN,
         /** The next finding decides. */
         GO_ON
@@ -29,6 +29,8 @@ public final class FoundingRules {
         ADDED(Action.JOIN, Action.JOIN),
         HAS_JOINED(Action.WAIT, Action.WAIT),
         OTHER_CLUSTER(Action.WAIT, Action.WAIT),
+        CALLED(Action.WAIT, Action.WAIT),
+        UNHEARD(Action.GO_ON, Action.WAIT),
         RECORDED(Action.JOIN, Action.GO_ON),
         NEVER_MET(Action.JOIN, Action.JOIN),
         OTHER_DATA(Action.WAIT, Action.GO_ON),

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The id of a data dir, and those with which it has met the other members. Log and database carry the same id in a
@@ -29,6 +30,8 @@ import java.util.random.RandomGenerator;
  * @param peerUrls of the other members, to find them when the database is lost
  * @param restoredAtMs when a member of a restored cluster got these files, or the time in the order of the rescue under
  *     which they were restored or have run; 0 if that is unknown
+ * @param rival the peer URL of a member whose cluster has stopped this lone member; null if none has. The previous
+ *     release ignores that line
  */
 public record DataDirRecord(
         long id,
@@ -39,7 +42,8 @@ public record DataDirRecord(
         long formerId,
         SortedMap<Long, KnownDataDir> peers,
         List<URI> peerUrls,
-        long restoredAtMs) {
+        long restoredAtMs,
+        @Nullable URI rival) {
     private static final String FIRST_WORDS = "binnacle data dir, version ";
     private static final int VERSION = 2;
 
@@ -64,7 +68,7 @@ public record DataDirRecord(
         REPLACING
     }
 
-    /** @param id 0 for a member of a release whose data dirs have none */
+    /** @param id 0 if it is unknown */
     public record KnownDataDir(int generation, long id) {}
 
     public DataDirRecord {
@@ -75,7 +79,7 @@ public record DataDirRecord(
     /** A record with a new id, in the stage {@link Stage#CREATING}. */
     public static DataDirRecord create(RandomGenerator random, int generation, Origin origin, List<URI> peerUrls) {
         return new DataDirRecord(
-                random.nextLong() | 1, generation, origin, 0, Stage.CREATING, 0, new TreeMap<>(), peerUrls, 0);
+                random.nextLong() | 1, generation, origin, 0, Stage.CREATING, 0, new TreeMap<>(), peerUrls, 0, null);
     }
 
     public Label label() {
@@ -83,27 +87,39 @@ public record DataDirRecord(
     }
 
     DataDirRecord withStage(Stage next, long labelledId) {
-        return new DataDirRecord(id, generation, origin, restoreId, next, labelledId, peers, peerUrls, restoredAtMs);
+        return new DataDirRecord(
+                id, generation, origin, restoreId, next, labelledId, peers, peerUrls, restoredAtMs, rival);
     }
 
     DataDirRecord withRestoreId(long next) {
-        return new DataDirRecord(id, generation, origin, next, stage, formerId, peers, peerUrls, restoredAtMs);
+        return new DataDirRecord(id, generation, origin, next, stage, formerId, peers, peerUrls, restoredAtMs, rival);
     }
 
     public DataDirRecord withPeer(long memberId, KnownDataDir dataDir) {
         SortedMap<Long, KnownDataDir> more = new TreeMap<>(peers);
         more.put(memberId, dataDir);
-        return new DataDirRecord(id, generation, origin, restoreId, stage, formerId, more, peerUrls, restoredAtMs);
+        return new DataDirRecord(
+                id, generation, origin, restoreId, stage, formerId, more, peerUrls, restoredAtMs, rival);
     }
 
     /** The record of the same data dir, once a backup has been restored into it. */
     public DataDirRecord restored() {
-        return new DataDirRecord(id, generation, Origin.RESTORED, 0, stage, formerId, peers, peerUrls, restoredAtMs);
+        return new DataDirRecord(
+                id, generation, Origin.RESTORED, 0, stage, formerId, peers, peerUrls, restoredAtMs, rival);
     }
 
     public DataDirRecord withPeers(Map<Long, KnownDataDir> dataDirs) {
         return new DataDirRecord(
-                id, generation, origin, restoreId, stage, formerId, new TreeMap<>(dataDirs), peerUrls, restoredAtMs);
+                id,
+                generation,
+                origin,
+                restoreId,
+                stage,
+                formerId,
+                new TreeMap<>(dataDirs),
+                peerUrls,
+                restoredAtMs,
+                rival);
     }
 
     /** The data dirs of the other members, and this one under {@code memberId}. */
@@ -112,11 +128,16 @@ public record DataDirRecord(
     }
 
     public DataDirRecord withPeerUrls(List<URI> urls) {
-        return new DataDirRecord(id, generation, origin, restoreId, stage, formerId, peers, urls, restoredAtMs);
+        return new DataDirRecord(id, generation, origin, restoreId, stage, formerId, peers, urls, restoredAtMs, rival);
     }
 
     public DataDirRecord restoredAt(long timeMs) {
-        return new DataDirRecord(id, generation, origin, restoreId, stage, formerId, peers, peerUrls, timeMs);
+        return new DataDirRecord(id, generation, origin, restoreId, stage, formerId, peers, peerUrls, timeMs, rival);
+    }
+
+    DataDirRecord withRival(URI url) {
+        return new DataDirRecord(
+                id, generation, origin, restoreId, stage, formerId, peers, peerUrls, restoredAtMs, url);
     }
 
     /** Whether the log or the database with this label is a part of this data dir. */
@@ -144,7 +165,7 @@ public record DataDirRecord(
         peers.forEach((memberId, known) -> text.append("peer " + Long.toHexString(memberId) + " " + known.generation
                 + " " + Long.toHexString(known.id) + "\n"));
         peerUrls.forEach(url -> text.append("url ").append(url).append('\n'));
-        return ChecksummedText.encode(text.toString());
+        return ChecksummedText.encode(text + (rival == null ? "" : "rival " + rival + "\n"));
     }
 
     /**
@@ -185,7 +206,8 @@ public record DataDirRecord(
                 hex(field.apply("former-id")),
                 peers,
                 urls,
-                Long.parseLong(fields.getOrDefault("restored-at", "0"))));
+                Long.parseLong(fields.getOrDefault("restored-at", "0")),
+                fields.containsKey("rival") ? URI.create(fields.get("rival")) : null));
     }
 
     private static long hex(String digits) {

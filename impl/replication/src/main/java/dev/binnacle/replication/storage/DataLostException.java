@@ -23,7 +23,7 @@ public final class DataLostException extends RuntimeException {
         PEERS,
         /** As {@link #PEERS}, but the member has begun a new, empty cluster with other members. */
         FORMER_CLUSTER,
-        /** The member has never used its files. It sets them aside, and looks for its cluster as an empty one. */
+        /** No client has written to the member. It sets its files aside, and looks for its cluster again. */
         UNUSED_FILES,
         /** The member serves with a log that its cluster has outgrown. Only an operator may give up its writes. */
         OUTGROWN

@@ -1,8 +1,12 @@
 package dev.binnacle.replication.storage;
 
+import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.ServerIds;
 import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberCodec;
+import dev.binnacle.statemachine.members.MemberTable;
+import dev.binnacle.statemachine.storage.AppliedState;
 import dev.binnacle.statemachine.storage.DurableState;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.RecoveredLog;
@@ -45,6 +49,20 @@ public record MemberStorage<D extends DurableState>(
         }
         var log = new RecoveredLog(raised, recovered.snapshot(), recovered.entries(), recovered.identity());
         return new MemberStorage<>(identity, dataDir, wal, backend, log, initialMembers);
+    }
+
+    /** The members as they will be if all entries of the log are applied. */
+    public List<ClusterMember> membersAfterLog() {
+        AppliedState applied = backend.applied();
+        MemberTable table = applied.table();
+        for (Entry entry : recovered.entries()) {
+            byte[] proposal = entry.index() > applied.index() ? ProposalHeader.proposalIn(entry) : new byte[0];
+            if (proposal.length > ProposalHeader.SIZE_BYTES
+                    && MemberCodec.isMemberCommand(proposal, ProposalHeader.SIZE_BYTES)) {
+                table = table.after(MemberCodec.decode(proposal, ProposalHeader.SIZE_BYTES));
+            }
+        }
+        return table.members();
     }
 
     /** The id of this member in Raft. */

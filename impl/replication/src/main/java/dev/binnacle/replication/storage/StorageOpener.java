@@ -41,6 +41,7 @@ public final class StorageOpener<D extends DurableState> {
     private final MemberFiles<D> files;
     private final RandomGenerator random;
     private final LongSupplier wallTimeMs;
+    private boolean forcesNewCluster;
 
     public StorageOpener(ReplicaConfig config, MemberFiles<D> files, RandomGenerator random) {
         this(config, files, random, () -> 0);
@@ -51,6 +52,7 @@ public final class StorageOpener<D extends DurableState> {
         this.config = config;
         this.files = files;
         this.random = random;
+        this.forcesNewCluster = config.storage().forcesNewCluster();
     }
 
     /** Changes no file. */
@@ -67,8 +69,13 @@ public final class StorageOpener<D extends DurableState> {
         return found;
     }
 
-    private boolean forcesNewCluster() {
-        return config.storage().forcesNewCluster();
+    /** Whether opening the files removes all other members. At first that is as the flag says. */
+    public boolean forcesNewCluster() {
+        return forcesNewCluster;
+    }
+
+    public void setForcesNewCluster(boolean forces) {
+        forcesNewCluster = forces;
     }
 
     /**
@@ -114,7 +121,7 @@ public final class StorageOpener<D extends DurableState> {
      * After {@link #open} has found no entry: the state for {@link #create}, if the database says who the member is.
      */
     public Optional<InitialState> storedIdentity(PeerAddresses addresses) throws IOException, StartException {
-        return new StoredIdentity(config, files, readUsable(), addresses).read();
+        return new StoredIdentity(config, files, readUsable(), addresses).read(forcesNewCluster);
     }
 
     /** Gives an empty data dir its id, so that it is still the same one for the other founders after a crash. */
@@ -223,6 +230,11 @@ public final class StorageOpener<D extends DurableState> {
         files.setAside(former != FormerFiles.EMPTY);
         files.writeRecord(record.encode());
         return record;
+    }
+
+    /** Stores that the cluster of this member has stopped the lone one, so that no restart lets it serve again. */
+    public void storeRival(URI url) throws IOException, StartException {
+        files.writeRecord(Objects.requireNonNull(read().record()).withRival(url).encode());
     }
 
     /** Stores that the files of a restored cluster run under this order of a rescue. Closes them if that fails. */

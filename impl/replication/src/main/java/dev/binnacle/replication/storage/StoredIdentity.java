@@ -34,7 +34,7 @@ final class StoredIdentity {
     }
 
     /** Returns nothing for any other member, which must find its cluster. */
-    Optional<InitialState> read() throws IOException, StartException {
+    Optional<InitialState> read(boolean forcesNewCluster) throws IOException, StartException {
         if (found.database() != PartState.INTACT || found.isEmpty()) {
             return Optional.empty();
         }
@@ -42,7 +42,7 @@ final class StoredIdentity {
                 .sorted(Comparator.comparing(ClusterMember::memberId, Long::compareUnsigned))
                 .toList();
         boolean isRestored = !members.isEmpty() && isUnusedRestore(members);
-        if (members.isEmpty() || !(isRestored || config.storage().forcesNewCluster())) {
+        if (members.isEmpty() || !(isRestored || forcesNewCluster)) {
             return Optional.empty();
         }
         long memberId = selfAmong(members).memberId();

@@ -40,11 +40,12 @@ class DisputeSettlementTest {
                     0,
                     new TreeMap<>(),
                     List.of(),
-                    0),
+                    0,
+                    null),
             bytes -> {},
             Members.peerUrl(1),
             () -> node.applied().members(),
-            () -> ClientWrites.LASTING,
+            () -> true,
             losses::add);
     private boolean hasRoom = true;
     private final Healing healing =

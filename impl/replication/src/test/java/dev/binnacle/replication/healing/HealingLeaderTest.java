@@ -35,11 +35,20 @@ class HealingLeaderTest {
     private final List<DataLostException> losses = new ArrayList<>();
     private final PeerAdmission admission = new PeerAdmission(
             new DataDirRecord(
-                    0x11, 0, Origin.EMPTY, RESTORE_ID, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of(), 0),
+                    0x11,
+                    0,
+                    Origin.EMPTY,
+                    RESTORE_ID,
+                    DataDirRecord.Stage.COMPLETE,
+                    0,
+                    new TreeMap<>(),
+                    List.of(),
+                    0,
+                    null),
             bytes -> {},
             Members.peerUrl(1),
             () -> node.applied().members(),
-            () -> ClientWrites.NONE,
+            () -> false,
             losses::add);
     private final Healing healing =
             new Healing(node.context, admission, node.log, node.context.newWorker("files"), () -> true);

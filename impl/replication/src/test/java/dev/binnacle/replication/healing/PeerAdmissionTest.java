@@ -33,13 +33,22 @@ class PeerAdmissionTest {
         Side(long memberId, long dataDirId, int generation, Origin origin) {
             this.memberId = memberId;
             var record = new DataDirRecord(
-                    dataDirId, generation, origin, 0, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of(), 0);
+                    dataDirId,
+                    generation,
+                    origin,
+                    0,
+                    DataDirRecord.Stage.COMPLETE,
+                    0,
+                    new TreeMap<>(),
+                    List.of(),
+                    0,
+                    null);
             this.admission = new PeerAdmission(
                     record,
                     this::write,
                     URI.create("http://m" + memberId + ":2380"),
                     () -> members,
-                    () -> ClientWrites.NONE,
+                    () -> false,
                     losses::add);
         }
 

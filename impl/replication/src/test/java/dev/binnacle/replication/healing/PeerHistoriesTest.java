@@ -36,11 +36,20 @@ class PeerHistoriesTest {
     private final List<ClusterMember> members = new ArrayList<>();
     private final List<DataLostException> losses = new ArrayList<>();
     private final List<byte[]> written = new ArrayList<>();
-    private ClientWrites writes = ClientWrites.NONE;
+    private boolean writes;
 
     private PeerAdmission admission(Origin origin, int generation, long restoreId) {
         var record = new DataDirRecord(
-                0x11, generation, origin, restoreId, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of(), 0);
+                0x11,
+                generation,
+                origin,
+                restoreId,
+                DataDirRecord.Stage.COMPLETE,
+                0,
+                new TreeMap<>(),
+                List.of(),
+                0,
+                null);
         return new PeerAdmission(record, written::add, Members.peerUrl(1), () -> members, () -> writes, losses::add);
     }
 
@@ -58,7 +67,7 @@ class PeerHistoriesTest {
         "EMPTY, 0, 0, PEERS",
         "EMPTY, 0, 77, PEERS",
         "EMPTY, 77, 77, PEERS",
-        "EARLIER, 0, 0, PEERS",
+        "EARLIER, 0, 0, FORMER_CLUSTER",
         "EMPTY, 77, 0,",
         "RESTORED, 77, 77,"
     })
@@ -72,16 +81,9 @@ class PeerHistoriesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "NONE, false, PEERS",
-        "OF_FIRST_MOMENTS, false, PEERS",
-        "LASTING, false,",
-        "NONE, true, FORMER_CLUSTER",
-        "OF_FIRST_MOMENTS, true,",
-        "LASTING, true,"
-    })
-    void a_new_cluster_gives_way_to_a_former_member_only_while_it_has_little_to_lose(
-            ClientWrites ofClients, boolean hasPeer, @Nullable String evidence) {
+    @CsvSource({"false, false, FORMER_CLUSTER", "true, false,", "false, true, FORMER_CLUSTER", "true, true,"})
+    void a_new_cluster_gives_way_to_a_former_member_only_while_it_has_no_writes(
+            boolean ofClients, boolean hasPeer, @Nullable String evidence) {
         writes = ofClients;
         members.addAll(List.of(Members.voter(1), Members.unstarted(2)));
         PeerAdmission admission = admission(Origin.EMPTY, 0, 0);
@@ -98,7 +100,7 @@ class PeerHistoriesTest {
     @ParameterizedTest
     @CsvSource({"EMPTY, true", "EARLIER, false"})
     void a_member_with_writes_believes_a_member_of_its_own_cluster(Origin origin, boolean hasStarted) {
-        writes = ClientWrites.LASTING;
+        writes = true;
         members.add(hasStarted ? Members.voter(2) : Members.unstarted(2));
 
         admission(origin, 0, 0).admits(2, introduction(OTHER, 0));

@@ -29,6 +29,8 @@ import dev.binnacle.replication.storage.Label;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.wal.format.WalIdentity;
+import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -54,6 +56,9 @@ class BootstrapTest {
     private final List<PeerHandler> handlers = new ArrayList<>();
     private String restoreSource = "";
     private Optional<String> otherData = Optional.empty();
+    private Optional<String> ofBackup = Optional.empty();
+    private boolean isBackupOff;
+    private List<URI> witnesses = List.of();
     private Findings files = findings(StartRules.RecordState.ABSENT, StartRules.PartState.ABSENT, /* record= */ null);
 
     private static Settings among(long... ids) {
@@ -67,7 +72,7 @@ class BootstrapTest {
 
     private static DataDirRecord recordOf(Origin origin, long restoreId) {
         return new DataDirRecord(
-                5, 0, origin, restoreId, DataDirRecord.Stage.CREATING, 0, new TreeMap<>(), List.of(), 0);
+                5, 0, origin, restoreId, DataDirRecord.Stage.CREATING, 0, new TreeMap<>(), List.of(), 0, null);
     }
 
     private CompletableFuture<InitialState> start(Settings settings) {
@@ -87,17 +92,27 @@ class BootstrapTest {
             }
         };
         return new Bootstrap(config, files, client, worker, clock, ports)
-                .findCluster(new InitialData() {
-                    @Override
-                    public String source() {
-                        return restoreSource;
-                    }
+                .findCluster(
+                        new InitialData() {
+                            @Override
+                            public String source() {
+                                return restoreSource;
+                            }
 
-                    @Override
-                    public Optional<String> otherData() {
-                        return otherData;
-                    }
-                })
+                            @Override
+                            public Optional<String> otherData() {
+                                return otherData;
+                            }
+
+                            @Override
+                            public Optional<String> obstacle() throws IOException {
+                                if (isBackupOff) {
+                                    throw new IOException("no such bucket");
+                                }
+                                return ofBackup;
+                            }
+                        },
+                        witnesses)
                 .thenApply(Optional::orElseThrow);
     }
 
@@ -175,6 +190,56 @@ class BootstrapTest {
         answer();
 
         assertThatThrownBy(state::join).hasMessageContaining("--initial-restore needs --initial-cluster-state auto");
+    }
+
+    @Test
+    void with_the_state_new_a_member_founds_no_cluster_while_its_backup_shows_one() {
+        ofBackup = Optional.of("the backup holds the data of a cluster");
+        CompletableFuture<InitialState> state = start(among(1));
+        clock.advance(Duration.ofSeconds(30));
+
+        assertThat(state).isNotDone();
+        assertThat(reasons).last().asString().contains("it would found a new cluster, but the backup holds");
+
+        ofBackup = Optional.empty();
+        clock.advance(Duration.ofSeconds(11));
+        assertThat(state).isCompleted();
+    }
+
+    @Test
+    void a_backup_that_cannot_be_read_delays_a_founding_only_with_the_state_auto() {
+        isBackupOff = true;
+
+        assertThat(start(among(1))).isCompleted();
+        files = findings(StartRules.RecordState.NEW, StartRules.PartState.ABSENT, recordOf(Origin.EMPTY, 0));
+        assertThat(start(among(1).auto())).isNotDone();
+        assertThat(reasons).last().asString().contains("it cannot use the backup: no such bucket");
+    }
+
+    @Test
+    void a_member_that_lists_only_itself_waits_for_the_cluster_that_has_called_it() {
+        witnesses = List.of(Members.peerUrl(2));
+        CompletableFuture<InitialState> state = start(among(1));
+
+        answer();
+        assertThat(reasons).last().asString().contains("a cluster has called it, and no longer answers");
+
+        answerAll(Members.answerOf(9, Members.voters(1, 2, 3), 77));
+        assertThatThrownBy(state::join).hasMessageContaining("has already been bootstrapped");
+    }
+
+    @Test
+    void with_the_state_existing_a_founder_of_a_restored_cluster_needs_the_answers_of_all() throws Exception {
+        ClusterMembers restored = Members.answerOf(clusterIdOfFlags(), founders(), 77);
+        CompletableFuture<InitialState> state = start(among(1, 2, 3).joining());
+
+        answer(restored);
+        answer(restored);
+        assertThat(state).isNotDone();
+        assertThat(reasons).last().asString().contains("it needs an answer from " + Members.peerUrl(3));
+
+        answer(restored, restored);
+        assertThat(state).isCompletedWithValueMatching(initial -> initial.restoreId() == 77);
     }
 
     @Test

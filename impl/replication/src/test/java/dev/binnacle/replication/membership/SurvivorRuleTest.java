@@ -6,6 +6,8 @@ import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.fake.Members;
 import dev.binnacle.replication.fake.Settings;
+import dev.binnacle.replication.lineage.Lineage;
+import dev.binnacle.replication.lineage.LogPosition;
 import dev.binnacle.replication.peer.PeerClient.Answers;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.rules.StartRules.PartState;
@@ -38,7 +40,8 @@ class SurvivorRuleTest {
             int voterCount, int learnerCount, int runningCount, boolean follows) throws StartException {
         ReplicaConfig config = new Settings().initialCluster(1, 2, 3).config();
         var order = new Order(config.cluster().memberName(), Instant.EPOCH);
-        var rule = new SurvivorRule(config, InitialState.ofNewCluster(config), order, "");
+        var rule = new SurvivorRule(
+                config, InitialState.ofNewCluster(config), order, "", new LogPosition(9, 0, Lineage.UNKNOWN, 0));
         List<ClusterMember> members = LongStream.rangeClosed(1, voterCount + learnerCount)
                 .mapToObj(id -> id <= voterCount ? Members.voter(id) : Members.learner(id))
                 .toList();

@@ -160,6 +160,16 @@ public final class OperatedMachine {
                 new SimulatedInitialRestore(machine, backup.snapshot.database().contents()));
     }
 
+    /** Its continuous backup shows that there is a cluster. */
+    public void setBackup() {
+        setInitialData(new InitialData() {
+            @Override
+            public Optional<String> obstacle() {
+                return Optional.of("the backup holds the data of a cluster. Bring its volumes back, or restore it");
+            }
+        });
+    }
+
     public void clearInitialRestore() {
         setInitialData(InitialData.NONE);
     }
@@ -201,6 +211,11 @@ public final class OperatedMachine {
     public void restore(Volumes backup, List<OperatedMachine> all, boolean isForClients) {
         SimulatedRestore.toDataDir(
                 backup.snapshot.database().contents(), machine, machinesOf(all), isForClients, random);
+    }
+
+    /** As a restore that gets only {@code --data-dir}. */
+    public void restoreWithoutFlags(Volumes backup) {
+        SimulatedRestore.withoutFlags(backup.snapshot.database().contents(), machine, random);
     }
 
     /** Writes what the move at the first start makes of the files of {@code etcdutl snapshot restore}. */

@@ -10,6 +10,7 @@ import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.SnapshotMeta;
 import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.storage.ClusterIds;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.DataDirRecord.Stage;
@@ -43,6 +44,17 @@ final class SimulatedRestore {
                 .restore(
                         restored(contentsOf(backup), state.members(), isForClients),
                         DataDirRecord.create(random, 0, Origin.RESTORED, others));
+    }
+
+    /** The only member gets the default name and URL. */
+    static void withoutFlags(MemoryBackend backup, Machine machine, SimulationRandom random) {
+        List<String> urls = List.of("http://localhost:2380");
+        var member =
+                new ClusterMember(ClusterIds.ofInitialMember(urls, "etcd-cluster"), "default", urls, List.of(), false);
+        machine.dataDir()
+                .restore(
+                        restored(contentsOf(backup), List.of(member), true),
+                        DataDirRecord.create(random, 0, Origin.RESTORED, List.of()));
     }
 
     /** etcdutl writes a log too, which begins anew in the first term, and it leaves the members without names. */
@@ -89,7 +101,7 @@ final class SimulatedRestore {
 
     private static DataDirRecord recordOfMove(Origin origin, long restoreId, List<URI> urls, SimulationRandom random) {
         return new DataDirRecord(
-                random.nextLong() | 1, 0, origin, restoreId, Stage.LABELLING, 0, new TreeMap<>(), urls, 0);
+                random.nextLong() | 1, 0, origin, restoreId, Stage.LABELLING, 0, new TreeMap<>(), urls, 0, null);
     }
 
     private static InitialState stateOf(Machine machine, List<Machine> all) {

@@ -17,6 +17,17 @@ enum Cause {
             "its cluster has outgrown its data",
             "gone back in time.*has stopped serving. Start it with an empty data dir",
             Verb.BACK),
+    OWN_CLUSTER(
+            "it has data in a cluster of its own, beside the one to which it should belong",
+            "has data in a cluster of its own.*start it with an empty data dir",
+            Verb.EMPTY,
+            Verb.RESTORE,
+            Verb.FORCE),
+    OTHER_URLS(
+            "its data is that of a lone member with other URLs",
+            "is that of a cluster of one.*restore again",
+            Verb.RESTORE),
+    BACKUP("it is empty, and its backup shows a cluster", "holds the data of a cluster", Verb.BACK_UP),
     REFUSED(
             "it and another member refuse each other",
             "is refused, because.*Restore the same backup on every member, or start those",
@@ -37,6 +48,10 @@ enum Cause {
             Verb.BACK),
     EMPTY_SURVIVOR(
             "the named survivor has no data", "has no data. Mount its volume, or name another member", Verb.RESCUE),
+    OUTDATED_SURVIVOR(
+            "another member has writes that the named survivor lacks",
+            "has writes that the survivor m. lacks. Name m. as the survivor",
+            Verb.RESCUE),
     DAMAGED_SURVIVOR(
             "it is the named survivor, and its files are damaged",
             "names this member as the survivor.*name another survivor",
@@ -83,6 +98,7 @@ enum Cause {
             return false;
         }
         return events.stream().anyMatch(story::has)
-                || (this == DIVERGED && Exemption.of(story, true).isPresent());
+                || (this == NOT_LISTED && story.text().contains("restore o"))
+                || (this == DIVERGED && Exemption.of(story).isPresent());
     }
 }

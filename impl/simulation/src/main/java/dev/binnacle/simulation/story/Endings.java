@@ -61,11 +61,11 @@ final class Endings {
             row("stop; restore ..-", "3 refused"),
             // Two empty members with the state new begin a cluster if they meet before they hear of the restored one.
             row("new.*restore eer.*run 12", "3 refused"),
-            row("new.*restore eer.*run 1; run 2", "3 refused").orService(),
+            row("new.*restore eer.*run 1; run 2", "3 refused")
+                    .or("1 refused")
+                    .or("2 refused")
+                    .orService(),
             row("new.*restore ree.*run 1; run 2", "1 refused").orService(),
-            // NO_WITNESS: the emptied member has voted again beside m3, and so has left its former partner behind.
-            row("new.*restore.*empty 1(; run 2)?; run 13", "2 diverged"),
-            row("new.*restore.*empty 2(; run 2)?; run 23", "1 diverged"),
             // The emptied m1 has healed into the former cluster before the operator has restored any member.
             row("restore e--; run 123; restore -e-; run 123; restore --r", "3 refused"),
             row("restore e--; run 123; restore -e-; run 12; restore --e", "1 no-leader", "23 no-majority"),

@@ -22,34 +22,26 @@ public enum Exemption {
     NO_MARKS,
     /** No story has this case, because the client of the stories reads only linearizably. */
     EARLY_READ,
-    /** An emptied member without the state auto starts beside peers of which none has heard of it. */
+    /** An emptied founder with the state new starts beside one that has never run. In a story all founders have met. */
     NO_WITNESS,
-    /** An emptied member lists only itself. Under faults, the judge ignores its answers until it knows its peers. */
+    /**
+     * An emptied member lists only itself, and no peer reaches it. The judge ignores its answers until it knows its
+     * peers, and fails if it then has given up a write by itself.
+     */
     OWN_CLUSTER;
 
-    /**
-     * The case that allows this story to lose writes, if there is one.
-     *
-     * @param hasFaults whether crashes and cut links may keep a running witness from being heard
-     */
-    public static Optional<Exemption> of(Story story, boolean hasFaults) {
-        return after(story, story.steps().size(), hasFaults);
+    /** The case that allows this story to lose writes, if there is one. */
+    public static Optional<Exemption> of(Story story) {
+        return after(story, story.steps().size());
     }
 
     /** The same for the first steps of the story. */
-    static Optional<Exemption> after(Story story, int stepCount, boolean hasFaults) {
+    static Optional<Exemption> after(Story story, int stepCount) {
         List<Step> steps = story.steps().subList(0, stepCount);
         if (hasTwoMajorities(story.memberCount(), steps)) {
             return Optional.of(TWO_MAJORITIES);
-        } else if (hasNoMarks(steps)) {
-            return Optional.of(NO_MARKS);
         }
-        boolean lacksWitness = story.state().equals("new")
-                && steps.stream()
-                        .filter(step -> step.verb() == Verb.EMPTY)
-                        .flatMap(step -> step.members().stream())
-                        .anyMatch(member -> hasNoWitness(member, story.memberCount(), steps, hasFaults));
-        return lacksWitness ? Optional.of(NO_WITNESS) : Optional.empty();
+        return hasNoMarks(steps) ? Optional.of(NO_MARKS) : Optional.empty();
     }
 
     /** The members that go back are a majority of the first snapshot, and the others are a majority of today. */
@@ -94,37 +86,6 @@ public enum Exemption {
         return members.stream()
                 .anyMatch(member -> others.stream()
                         .allMatch(other -> moments.get(member - 1).compareTo(moments.get(other - 1)) > 0));
-    }
-
-    /** All members know each other after the origin and after all have served. Only a restore makes them forget. */
-    private static boolean hasNoWitness(int member, int memberCount, List<Step> steps, boolean hasFaults) {
-        boolean isKnownToAll = true;
-        Set<Integer> witnesses = new HashSet<>();
-        boolean isEmpty = false;
-        boolean isWarned = false; // a witness has answered its present process, which therefore waits to be healed
-        for (Step step : steps) {
-            if (step.verb() == Verb.RESTORE) {
-                isKnownToAll = false;
-                witnesses.clear();
-            } else if (step.verb() == Verb.EMPTY && step.members().contains(member)) {
-                isEmpty = !isKnownToAll && !witnesses.isEmpty();
-            } else if (runs(step)) {
-                Set<Integer> peers = new HashSet<>(step.members());
-                boolean runsToo = peers.remove(member);
-                boolean hasWitness = !Collections.disjoint(peers, witnesses);
-                isWarned = isEmpty && runsToo && (isWarned || hasWitness);
-                if (isEmpty && runsToo && !peers.isEmpty() && !isWarned) {
-                    return true;
-                } else if ((runsToo && !isEmpty) || (hasWitness && 2 * peers.size() > memberCount)) {
-                    witnesses.addAll(peers); // they have met the member, or a leader has told them of it
-                }
-                isKnownToAll |= step.verb() == Verb.SERVE && step.members().size() == memberCount;
-            }
-            if (isEmpty && hasFaults) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private static boolean runs(Step step) {

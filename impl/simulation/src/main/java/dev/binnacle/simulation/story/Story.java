@@ -29,6 +29,8 @@ public record Story(List<Step> steps) {
          * {@code unlist MEMBER}: the removed member stops for good, and is left out of each {@code --initial-cluster}.
          */
         UNLIST,
+        /** {@code list MEMBERS alone|all}: their {@code --initial-cluster} has only themselves, or all members. */
+        LIST,
         /** {@code replace MEMBER}: it is removed and emptied, and is added again. */
         REPLACE,
         /** Clients write twenty keys, or as many as a word says. */
@@ -55,7 +57,8 @@ public record Story(List<Step> steps) {
         /**
          * {@code restore rue- [for-clients] [keeping-flags]}: each member is restored from the moment 0 by binnacle
          * restore or by etcdutl, or is emptied, or is left alone. As the manual says, its {@code --initial-cluster}
-         * then lists all members, unless the operator keeps the flags.
+         * then lists all members, unless the operator keeps the flags. The letter d stands for a restore that gets only
+         * the data dir, and o for one that names only this member.
          */
         RESTORE,
         /** All members lose their volumes, and get the flag that restores the moment 0. It stays. */
@@ -68,6 +71,12 @@ public record Story(List<Step> steps) {
         FORGET,
         /** {@code rescue MEMBER}: all get the flag that names this survivor and the present time. It stays. */
         RESCUE,
+        /** {@code force MEMBER}: it stops, and gets {@code --force-new-cluster}, which the operator forgets. */
+        FORCE,
+        /** {@code isolate MEMBER}: the other machines are gone, and it continues with {@code --force-new-cluster}. */
+        ISOLATE,
+        /** From now on all members have a continuous backup, which shows that there is a cluster. */
+        BACK_UP,
         /** The operator takes the flag of the rescue away. */
         UNFLAG,
         /** The flag of the last rescue returns, as with an earlier version of the configuration. */

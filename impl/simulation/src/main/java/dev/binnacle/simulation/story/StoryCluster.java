@@ -26,6 +26,7 @@ import java.util.function.LongConsumer;
 final class StoryCluster {
     static final int PROGRESS_MS_MAX = 30_000;
     private static final int STEP_MS = 150;
+    private static final int PATIENCE_MS = 60 * STEP_MS;
 
     final List<OperatedMachine> machines = new ArrayList<>();
     final Set<OperatedMachine> removed = new LinkedHashSet<>();
@@ -41,6 +42,8 @@ final class StoryCluster {
     private final LongConsumer time;
     private final Set<OperatedMachine> retired = new LinkedHashSet<>();
     private final Set<OperatedMachine> running = new LinkedHashSet<>();
+
+    private Runnable onLongWait = () -> {};
 
     /** @param time lets so many milliseconds pass */
     StoryCluster(Story story, SimulationScenario scenario, EventQueue events, Timeline timeline, LongConsumer time) {
@@ -65,6 +68,11 @@ final class StoryCluster {
                 new SimulatedBackup(scenario.withActions(List.of()), events, state),
                 timeline,
                 ShadowCores.NONE);
+    }
+
+    /** @param remedy runs when members have not served for nine seconds */
+    void onLongWait(Runnable remedy) {
+        onLongWait = remedy;
     }
 
     OperatedMachine addMachine(String state) {
@@ -135,6 +143,9 @@ final class StoryCluster {
     List<OperatedMachine> awaitService(Collection<OperatedMachine> expected, int limitMs) {
         Set<OperatedMachine> served = judge.newRound();
         for (int passedMs = 0; passedMs < limitMs && !served.containsAll(expected); passedMs += STEP_MS) {
+            if (passedMs == PATIENCE_MS) {
+                onLongWait.run();
+            }
             boolean isTurnOfAll = passedMs % (8 * STEP_MS) == 0; // a member may lose a write after it has served
             running.stream()
                     .filter(machine -> machine.acceptsCalls() && (isTurnOfAll || !served.contains(machine)))

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Judges the end of a story, in which all members run. ServesOrSaysWhy: exactly those members wait of which the story
@@ -102,8 +103,11 @@ final class StoryEnd {
                     operator.addAgain(cluster.machine(number), serving.get(0));
                 }
             });
+        } else if (waits.containsValue(Cause.OUTDATED_SURVIVOR)) {
+            operator.rescueNamed(cluster.members());
         } else if (story.has(Verb.RESTORE)
-                && (waits.containsValue(Cause.REFUSED) || waits.containsValue(Cause.TWO_CLUSTERS))) {
+                && Stream.of(Cause.REFUSED, Cause.TWO_CLUSTERS, Cause.OTHER_URLS, Cause.OWN_CLUSTER)
+                        .anyMatch(waits::containsValue)) {
             operator.restoreAll();
         } else {
             operator.rescueNewest();

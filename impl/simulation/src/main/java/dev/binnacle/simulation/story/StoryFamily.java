@@ -156,6 +156,59 @@ public enum StoryFamily {
                     List.of("found 3 auto; write; rescue 1;", "found 3 auto compacting; write; rescue 1;"),
                     Parts.RESTARTS),
             List.of("found 5 auto; write; stop; empty 123; rescue 5; serve 12345; stop; serve 12345"))),
+    /** A member could serve as a cluster of its own, beside the one to which it should belong. */
+    LONE_MEMBERS(concat(
+            // Each member lists only itself, as after kubeadm upgrade, and one of them loses its disk.
+            product(
+                    List.of(
+                            "found 3 new",
+                            "found 3 new grown",
+                            "found 3 new grown etcdutl",
+                            "found 3 new replaced",
+                            "found 3 new moved"),
+                    List.of("; write; list 123 alone;", "; write; list 123 alone; back-up;"),
+                    List.of(
+                            "empty 1; serve 123; stop",
+                            "stop; serve 123; empty 2; serve 123; stop",
+                            "stop; empty 1; idle 1; idle 123")),
+            product(
+                    List.of("found 3 new grown; write;", "found 3 new grown restored; write; list 123 alone;"),
+                    List.of("stop; empty 1; run 1;"),
+                    List.of("", "idle 12; stop; run 1;"),
+                    List.of("expect 1 own-cluster")),
+            // Each machine has first run alone, as the Debian package starts it.
+            product(
+                    List.of("found 3 new;", "found 3 auto;"),
+                    List.of("stop; empty 123; list 123 alone; idle 123; stop; list 123 all;"),
+                    List.of("serve 123; stop", "idle 1; idle 12; serve 123")),
+            product(
+                    List.of("found 3 new; snapshot; write; stop; restore"),
+                    List.of(
+                            "ddd; expect 123 other-urls",
+                            "d--; serve 23; expect 1 other-urls",
+                            "o--; serve 23; expect 1 own-cluster")),
+            List.of(
+                    "found 2 new; snapshot; write; stop; restore oo; serve 1; expect 2 own-cluster",
+                    "found 3 new; snapshot; write; stop; restore oee; serve 1; unlist 2; unlist 3; list 1 all; grow; grow",
+                    "found 1 new; snapshot; write; stop; restore d for-clients; serve 1; stop",
+                    "found 1 new; snapshot; write; back-up; stop; empty 1; expect 1 backup"))),
+
+    /** A member has {@code --force-new-cluster}, on purpose or by mistake. A rescue names a member that lags behind. */
+    WRONG_SURVIVORS(concat(
+            product(
+                    List.of("found 3 new", "found 3 new grown", "found 3 auto restored", "found 3 new moved"),
+                    List.of(
+                            "; write; force 1; serve 23; write; serve 123; stop; serve 23",
+                            "; write; force 1; serve 23; write; run 2; serve 12",
+                            "; write; force 1; serve 23; write; stop; idle 1; idle 123; expect 1 own-cluster",
+                            "; write; isolate 1; serve 1; grow; grow; write; isolate 1; serve 1",
+                            "; write; isolate 1; serve 1; grow; grow; force 1; serve 45; write; serve 145")),
+            product(
+                    List.of("found 3 auto; write;", "found 3 auto compacting; write;", "found 3 auto; tail 3;"),
+                    List.of("stop; serve 12; write; stop;"),
+                    List.of("rescue 3; expect 123 outdated-survivor", "empty 12; rescue 3")),
+            List.of("found 3 auto; stop; serve 12; write; stop; rescue 3; idle 123; stop; unflag"))),
+
     /** A majority begins anew, and the former member returns. */
     REBUILDS(List.of(
             "found 3 new; stop; empty 12; serve 12; idle 123; serve 12",
@@ -197,7 +250,7 @@ public enum StoryFamily {
 
     private Story complete(String text) {
         Story story = Story.parse(text);
-        if (this == ORIGINS || this == SIZES) {
+        if (List.of(ORIGINS, SIZES, LONE_MEMBERS, WRONG_SURVIVORS).contains(this)) {
             return story.has(Verb.EXPECT) ? story : Story.parse(text + "; expect service");
         }
         return Story.parse(withSomeOrigin(story) + "; " + Endings.of(story.text()));

@@ -34,6 +34,7 @@ final class StoryJudge {
 
     private final EventQueue events;
     private final Set<OperatedMachine> unreached = new HashSet<>();
+    private final Set<OperatedMachine> writtenAlone = new HashSet<>();
     private Period period = new Period();
     private Set<OperatedMachine> served = new HashSet<>();
     private int writeCount;
@@ -75,11 +76,20 @@ final class StoryJudge {
         unreached.add(machine);
     }
 
-    private boolean isIgnored(OperatedMachine machine) {
-        if (unreached.contains(machine) && !machine.isAlone()) {
+    /** Whether this machine was emptied, and may still be a cluster of its own. */
+    boolean isIgnored(OperatedMachine machine) {
+        if (unreached.contains(machine) && machine.acceptsCalls() && !machine.isAlone()) {
             unreached.remove(machine);
+            if (writtenAlone.contains(machine)) {
+                fail(KEPT, machine, "has healed, and has so given up the writes that it had acknowledged alone");
+            }
         }
         return unreached.contains(machine);
+    }
+
+    /** The operator gives up what this machine has acknowledged alone. */
+    void onWipe(OperatedMachine machine) {
+        writtenAlone.remove(machine);
     }
 
     /** These keys must stay too. */
@@ -130,7 +140,11 @@ final class StoryJudge {
         PutRequest put =
                 PutRequest.newBuilder().setKey(ByteString.copyFromUtf8(key)).build();
         if (isIgnored(machine)) {
-            machine.call(KVGrpc.getPutMethod(), put, response -> {});
+            machine.call(KVGrpc.getPutMethod(), put, response -> {
+                if (machine.acceptsCalls() && machine.isAlone()) {
+                    writtenAlone.add(machine);
+                }
+            });
             return;
         }
         machine.call(KVGrpc.getPutMethod(), put, response -> {

@@ -59,6 +59,9 @@ public final class StoryPlayer {
         this.judge = cluster.judge;
         this.operator = new StoryProcedures(cluster);
         this.hasFaults = hasFaults;
+        if (hasFaults) {
+            cluster.onLongWait(operator::followRemedies);
+        }
     }
 
     /** Without further faults. Throws what the story violates. */
@@ -98,8 +101,8 @@ public final class StoryPlayer {
         try {
             for (int i = 0; i < story.steps().size(); i++) {
                 Step step = story.steps().get(i);
-                boolean arises = !judge.isExcusing()
-                        && Exemption.after(story, i + 1, hasFaults).isPresent();
+                boolean arises =
+                        !judge.isExcusing() && Exemption.after(story, i + 1).isPresent();
                 if (arises && step.verb() != Story.Verb.BACK) {
                     judge.excuseAllBut(operator.commonKeys());
                 }
@@ -126,6 +129,10 @@ public final class StoryPlayer {
             }
             case REMOVE -> operator.remove(machineOf(step));
             case UNLIST -> operator.unlist(machineOf(step));
+            case LIST -> machinesOf(step).forEach(each -> operator.list(each, step.has("alone")));
+            case FORCE -> operator.force(machineOf(step));
+            case ISOLATE -> operator.isolate(machineOf(step));
+            case BACK_UP -> cluster.members().forEach(OperatedMachine::setBackup);
             case REPLACE -> {
                 operator.replace(machineOf(step));
                 serveAll("after a replacement");
@@ -182,7 +189,8 @@ public final class StoryPlayer {
 
     private void empty(List<OperatedMachine> machines) {
         operator.empty(machines);
-        if (hasFaults && 2 * machines.size() <= cluster.members().size()) {
+        boolean mayBeUnreached = hasFaults || cluster.running().isEmpty();
+        if (mayBeUnreached && 2 * machines.size() <= cluster.members().size()) {
             machines.stream().filter(OperatedMachine::listsOnlyItself).forEach(judge::ignoreWhileAlone);
         }
     }

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -26,6 +27,9 @@ final class StoryProcedures {
 
     /** Gives a machine the last {@code --initial-restore}. It is in the configuration, so new machines get it too. */
     private Consumer<OperatedMachine> restoreFlag = machine -> {};
+
+    /** The keys of the last named survivor that no client knows to be written. They stay only with that survivor. */
+    private List<String> tailOfSurvivor = List.of();
 
     StoryProcedures(StoryCluster cluster) {
         this.cluster = cluster;
@@ -61,6 +65,12 @@ final class StoryProcedures {
     void unlist(OperatedMachine machine) {
         cluster.retire(machine);
         cluster.listMembersIn(cluster.members());
+    }
+
+    /** The flags that kubeadm writes at an upgrade have no state either. */
+    void list(OperatedMachine machine, boolean isAlone) {
+        machine.setList(isAlone ? List.of(machine) : cluster.members());
+        machine.setState(machine.isAuto() ? "auto" : "new");
     }
 
     void replace(OperatedMachine machine) {
@@ -157,6 +167,8 @@ final class StoryProcedures {
     void wipe(OperatedMachine machine) {
         cluster.stop(machine);
         machine.empty();
+        machine.setFlag("force-new-cluster", false);
+        judge.onWipe(machine);
     }
 
     // ---- restores
@@ -175,6 +187,10 @@ final class StoryProcedures {
             }
             if (choice == 'r') {
                 machine.restore(backup, cluster.machines, step.has("for-clients"));
+            } else if (choice == 'o') {
+                machine.restore(backup, List.of(machine), true);
+            } else if (choice == 'd') {
+                machine.restoreWithoutFlags(backup);
             } else if (choice == 'u') {
                 machine.restoreWithEtcdutl(backup, cluster.machines, step.has("for-clients"));
             }
@@ -214,6 +230,7 @@ final class StoryProcedures {
         List<String> named = cluster.running().contains(survivor) ? List.of() : survivor.keys();
         boolean isServing = !cluster.running().isEmpty();
         List<String> earlier = judge.acknowledgedKeys();
+        tailOfSurvivor = named.stream().filter(key -> !earlier.contains(key)).toList();
         cluster.crashed.clear();
         var order = new OperatedMachine.Rescue(survivor, cluster.members(), decidedAt, () -> {
             if (isServing) {
@@ -254,7 +271,48 @@ final class StoryProcedures {
         cluster.members().forEach(isSet ? restoreFlag : OperatedMachine::clearInitialRestore);
     }
 
+    void force(OperatedMachine machine) {
+        cluster.stop(machine);
+        machine.setFlag("force-new-cluster", true);
+    }
+
+    void isolate(OperatedMachine survivor) {
+        force(survivor);
+        cluster.members().stream().filter(other -> other != survivor).forEach(cluster::retire);
+        judge.onRestore(survivor.keys());
+    }
+
+    /**
+     * Faults can keep a write from the survivor, or its peers from an emptied member until a client has written to it.
+     * The story goes on after the operator has done what the members then say.
+     */
+    void followRemedies() {
+        List<OperatedMachine> running = cluster.running();
+        if (running.stream()
+                .anyMatch(machine -> Cause.of(machine.hindrance()).equals(Optional.of(Cause.OUTDATED_SURVIVOR)))) {
+            rescueNamed(running);
+        }
+        running.stream()
+                .filter(machine -> judge.isIgnored(machine) && running.size() > 1)
+                .forEach(this::wipe);
+        cluster.runOnly(running);
+    }
+
     // ---- the remedies if no member serves
+
+    /** The survivor is the member that the others name, and must have all keys that had to stay. */
+    void rescueNamed(List<OperatedMachine> waiting) {
+        OperatedMachine named = waiting.stream()
+                .filter(machine -> waiting.stream()
+                        .anyMatch(other -> other.hindrance().contains("Name m" + machine.number() + " as")))
+                .findFirst()
+                .orElseThrow();
+        cluster.runOnly(List.of());
+        List<String> acknowledged = new ArrayList<>(judge.acknowledgedKeys());
+        acknowledged.removeAll(tailOfSurvivor);
+        rescue(named);
+        judge.keepAlso(acknowledged);
+    }
 
     void restoreAll() {
         cluster.runOnly(List.of());

@@ -31,6 +31,12 @@ final class StorySentences {
                 "The operator adds m" + ++machineCount + (step.has("existing") ? " with the state existing." : ".");
             case REMOVE -> "The operator removes " + names(step) + ".";
             case UNLIST -> "The operator stops " + names(step) + ", and leaves it out of --initial-cluster.";
+            case LIST ->
+                "The --initial-cluster of " + names(step)
+                        + (step.has("alone") ? " has no other member." : " has all members.");
+            case FORCE -> "The member " + names(step) + " stops, and has a forgotten --force-new-cluster.";
+            case ISOLATE -> "All other machines are gone, and " + names(step) + " gets --force-new-cluster.";
+            case BACK_UP -> "The members have a continuous backup.";
             case REPLACE -> "The operator replaces " + names(step) + " by a new machine.";
             case WRITE -> step.has("1") ? "A client writes one key." : "Clients write keys.";
             case TAIL -> "The leader " + names(step) + " is cut off, and appends writes that it cannot commit.";
@@ -87,13 +93,18 @@ final class StorySentences {
     private static String restore(Step step) {
         List<String> actions = new ArrayList<>();
         String source = " from snapshot 0" + (step.has("for-clients") ? " for running clients" : "");
-        for (char choice : "rue".toCharArray()) {
+        for (char choice : "rudoe".toCharArray()) {
             List<Integer> members = IntStream.rangeClosed(1, step.word(0).length())
                     .filter(member -> step.word(0).charAt(member - 1) == choice)
                     .boxed()
                     .toList();
             if (!members.isEmpty()) {
-                String tool = choice == 'r' ? " with binnacle restore" : " with etcdutl";
+                String tool = switch (choice) {
+                    case 'u' -> " with etcdutl";
+                    case 'd' -> " with only --data-dir";
+                    case 'o' -> " as a cluster of one";
+                    default -> " with binnacle restore";
+                };
                 actions.add(choice == 'e' ? "empties " + names(members) : "restores " + names(members) + source + tool);
             }
         }

@@ -34,26 +34,13 @@ class ExemptionTest {
         "found 1 new; grow; snapshot; grow; back 00 -- --,",
         "found 3 new; snapshot; grow; grow; stop; back 00 00 -- -- --, TWO_MAJORITIES",
         "found 3 new; snapshot; grow; grow; stop; back 00 -- -- -- --,",
-        "found 3 new; snapshot; stop; restore rrr; run 12; empty 2; run 23, NO_WITNESS",
-        "found 3 new; snapshot; stop; restore rrr; run 12; empty 2; run 12; run 23,",
-        "found 3 new; snapshot; stop; restore rrr; run 12; empty 2; run 13; run 23,",
-        "found 3 new; snapshot; stop; restore rrr; run 12; empty 3; run 23,",
-        "found 3 auto; snapshot; stop; restore rrr; run 12; empty 2; run 23,",
-        "found 3 new; snapshot; stop; restore rrr; serve 123; empty 2; run 23,",
+        "found 3 new; snapshot; stop; restore rrr; run 12; empty 2; run 23,",
         "found 3 new; snapshot; stop; back 00 00 11; forget 3; run 12; forget 1, NO_MARKS",
         "found 3 new; snapshot; stop; back 00 00 11; forget 123; run 12,",
         "found 3 new; snapshot; stop; back 00 11 11; forget 3; run 12; forget 1,",
         "found 3 new; snapshot; stop; back 00 00 11; run 12; forget 12,"
     })
     void a_story_is_exempt_only_in_these_cases(String story, @Nullable Exemption exemption) {
-        assertThat(Exemption.of(Story.parse(story), false)).isEqualTo(Optional.ofNullable(exemption));
-    }
-
-    @Test
-    void under_faults_a_running_witness_may_go_unheard() {
-        Story story = Story.parse("found 3 new; snapshot; stop; restore rrr; run 12; empty 2; run 123");
-
-        assertThat(Exemption.of(story, false)).isEmpty();
-        assertThat(Exemption.of(story, true)).contains(Exemption.NO_WITNESS);
+        assertThat(Exemption.of(Story.parse(story))).isEqualTo(Optional.ofNullable(exemption));
     }
 }

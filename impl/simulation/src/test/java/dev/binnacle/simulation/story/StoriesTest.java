@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Plays a fixed sample of the stories. {@code -Dbinnacle.stories=all} plays all of them, and {@code
- * -Dbinnacle.stories='found 3 new; ...'} plays that one. {@code -Dbinnacle.timing=N} plays them with another timing.
+ * -Dbinnacle.stories='found 3 new; ...'} plays that one. The value may also name families, with commas between
+ * them. {@code -Dbinnacle.timing=N} plays them with another timing.
  */
 @Tag("full")
 class StoriesTest {
@@ -33,7 +35,12 @@ class StoriesTest {
         List<Story> stories = switch (choice) {
             case "" -> sample();
             case "all" -> StoryFamily.allStories();
-            default -> List.of(Story.parse(choice));
+            default ->
+                choice.matches("[A-Z_,]+")
+                        ? Stream.of(choice.split(",", -1))
+                                .flatMap(name -> StoryFamily.valueOf(name).stories().stream())
+                                .toList()
+                        : List.of(Story.parse(choice));
         };
         List<String> violations = Collections.synchronizedList(new ArrayList<>());
         Map<String, Integer> counts = new ConcurrentSkipListMap<>();
@@ -56,7 +63,7 @@ class StoriesTest {
 
     private static String kindOf(Story story, StoryPlayer.Outcome outcome) {
         String ordinary = outcome.waits().isEmpty() ? "end in service" : "wait, and serve after the remedy";
-        return Exemption.of(story, false)
+        return Exemption.of(story)
                 .map(exemption -> "are excused by " + exemption + (outcome.hasUsedExemption() ? ", and need it" : ""))
                 .orElse(ordinary);
     }
@@ -186,7 +193,7 @@ class StoriesTest {
 
     @Test
     void a_member_that_has_only_its_first_entries_joins_a_restored_cluster() {
-        assertThat(play("found 3 new; snapshot; stop; restore err; run 1; serve 12"))
+        assertThat(play("found 3 new; snapshot; stop; restore err; run 1; run 12; serve 123"))
                 .isEqualTo(Ending.ALL_SERVE);
     }
 
@@ -237,11 +244,53 @@ class StoriesTest {
     }
 
     @Test
-    void the_emptied_first_member_of_a_restored_cluster_heals_only_if_its_flags_list_the_others() {
-        String story = "found 3 new grown; snapshot; stop; restore uuu FLAGS; serve 123; stop; empty 1; expect service";
+    void the_emptied_first_member_of_a_restored_cluster_heals_although_it_lists_only_itself() {
+        assertThat(
+                        play(
+                                "found 3 new grown; snapshot; stop; restore uuu keeping-flags; serve 123; stop; empty 1; idle 123; expect service"))
+                .isEqualTo(Ending.ALL_SERVE);
+    }
 
-        assertThat(play(story.replace("FLAGS", ""))).isEqualTo(Ending.ALL_SERVE);
-        assertThatThrownBy(() -> play(story.replace("FLAGS", "keeping-flags"))).hasMessageContaining("LaterWritesKept");
+    @Test
+    void an_emptied_member_keeps_what_it_has_acknowledged_alone_and_stays_stopped_after_a_restart() {
+        assertThat(play("found 3 new grown; stop; empty 1; run 1; idle 12; stop; run 1; expect 1 own-cluster"))
+                .isEqualTo(Ending.SOME_WAIT);
+    }
+
+    @Test
+    void members_that_have_first_run_alone_form_the_cluster_of_their_flags() {
+        assertThat(play("found 3 new; stop; empty 123; list 123 alone; idle 123; stop; list 123 all; expect service"))
+                .isEqualTo(Ending.ALL_SERVE);
+    }
+
+    @Test
+    void members_that_were_restored_without_their_list_do_not_serve() {
+        assertThat(play("found 3 new; snapshot; stop; restore ddd; expect 123 other-urls"))
+                .isEqualTo(Ending.ALL_WAIT);
+    }
+
+    @Test
+    void a_forgotten_force_new_cluster_leaves_a_running_majority_alone() {
+        assertThat(play("found 3 new; force 1; serve 23; write; expect service"))
+                .isEqualTo(Ending.ALL_SERVE);
+    }
+
+    @Test
+    void a_member_with_a_forgotten_force_new_cluster_that_boots_first_stops_for_the_majority() {
+        assertThat(play("found 3 new; force 1; serve 23; write; stop; idle 1; idle 123; expect 1 own-cluster"))
+                .isEqualTo(Ending.SOME_WAIT);
+    }
+
+    @Test
+    void a_rescue_waits_while_another_member_has_writes_that_the_survivor_lacks() {
+        assertThat(play("found 3 auto; stop; serve 12; write; stop; rescue 3; expect 123 outdated-survivor"))
+                .isEqualTo(Ending.ALL_WAIT);
+    }
+
+    @Test
+    void after_a_restore_an_emptied_member_with_the_state_new_waits_for_its_witness() {
+        assertThat(play("found 3 new; snapshot; stop; restore rrr; run 12; empty 2; run 23; expect service"))
+                .isEqualTo(Ending.ALL_SERVE);
     }
 
     @Test

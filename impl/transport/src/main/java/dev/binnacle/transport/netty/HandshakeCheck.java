@@ -12,6 +12,9 @@ public final class HandshakeCheck {
 
     /** The server's answer. */
     public static HelloReply replyTo(Hello hello, long clusterId, long memberId, PeerHandler handler) {
+        if (hello.fromMemberId() != 0) {
+            handler.onCall(hello.introduction());
+        }
         HandshakeRefusal refusal = refusalOf(hello, clusterId, memberId, handler);
         if (refusal != null || hello.fromMemberId() == 0) {
             return new HelloReply(refusal, clusterId, memberId, new byte[0]);
