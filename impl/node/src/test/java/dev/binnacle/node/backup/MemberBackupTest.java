@@ -42,7 +42,8 @@ class MemberBackupTest {
     private final MemberBackup backup = new MemberBackup(node.context, node.journal(), () -> record);
 
     private static DataDirRecord recordOf(Origin origin) {
-        return new DataDirRecord(0x11, 0, origin, 0, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of(), 0);
+        return new DataDirRecord(
+                0x11, 0, origin, 0, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of(), 0, null);
     }
 
     @BeforeEach
