@@ -11,7 +11,7 @@ import dev.binnacle.etcd.api.TxnResponse;
 import dev.binnacle.etcd.api.WatchCreateRequest;
 
 /** Requests for the keys of one client. They are in the part of the key space that every store of Kubernetes has. */
-record KeyRequests(String folder) {
+public record KeyRequests(String folder) {
     ByteString key(String name) {
         return ByteString.copyFromUtf8("/registry/" + folder + "/" + name);
     }
@@ -42,7 +42,7 @@ record KeyRequests(String folder) {
     }
 
     /** The only kind of write that Kubernetes sends. */
-    static TxnRequest ifUnchanged(ByteString key, long revision, RequestOp change) {
+    public static TxnRequest ifUnchanged(ByteString key, long revision, RequestOp change) {
         return TxnRequest.newBuilder()
                 .addCompare(Compare.newBuilder()
                         .setKey(key)
