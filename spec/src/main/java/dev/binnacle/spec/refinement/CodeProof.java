@@ -232,6 +232,10 @@ public final class CodeProof {
             return new Report(1, first.goalCount() + second.goalCount(), second.failures(), reached, second.assumed());
         } catch (UnknownCodeException e) {
             return new Report(1, 0, List.of(UNKNOWN_CODE + " in " + name + ": " + e.getMessage()), reached, List.of());
+        } catch (IllegalArgumentException e) {
+            String failure = UNKNOWN_CODE + " in " + name + ": a declaration in core.proof or progress.proof does not"
+                    + " fit the model: " + e.getMessage();
+            return new Report(1, 0, List.of(failure), reached, List.of());
         }
     }
 

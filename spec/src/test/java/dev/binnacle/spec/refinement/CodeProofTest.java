@@ -50,6 +50,20 @@ class CodeProofTest {
     }
 
     @Test
+    void a_hook_that_does_not_fit_its_action_is_named_with_its_line() {
+        UnaryOperator<String> text =
+                file -> ProofModel.read(file).replace("(take GrantVote (t modelTerm)", "(take GrantVote");
+
+        CodeProof.Report report =
+                new CodeProof(text, Program::fromClassPath, SMALL).prove(List.of("VoteRequest"), (name, script) -> {});
+
+        assertThat(report.failures())
+                .singleElement()
+                .asString()
+                .containsPattern("line \\d+: GrantVote needs a value for t$");
+    }
+
+    @Test
     void assumptions_that_contradict_each_other_fail_the_proof() {
         UnaryOperator<String> text =
                 file -> ProofModel.read(file).replace("(requires (!= restoring 0))", "(requires (= self 0))");
