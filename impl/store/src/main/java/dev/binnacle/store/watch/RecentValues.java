@@ -61,6 +61,13 @@ final class RecentValues {
         return indexed == null || recent != null ? recent : readPrevious(event, view);
     }
 
+    /** The same if it is kept here, and otherwise null. */
+    @Nullable
+    MvccKeyValue takePreviousOf(Event event, View view) {
+        MvccKeyValue indexed = chunks.isEmpty() ? null : indexedPrevious(event, view);
+        return indexed == null ? null : take(indexed);
+    }
+
     /** The same without value and lease. */
     static @Nullable MvccKeyValue indexedPrevious(Event event, View view) {
         return event.isCreate()

@@ -2,14 +2,17 @@ package dev.binnacle.store.watch;
 
 import dev.binnacle.store.Event;
 import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.StoredKeys;
 import dev.binnacle.store.mvcc.EventFilter;
 import dev.binnacle.store.mvcc.StoredEvents;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.watch.WatchResponse.WatchedEvent;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,14 +163,39 @@ final class WatchHistory {
         while (!kept.isEmpty() && (keptBytes > heldBytesMax || kept.size() == KEPT_COUNT_MAX)) {
             keptBytes -= kept.removeLast().sizeBytes;
         }
-        List<WatchedEvent> events = stored.changes().read(0, stored.changes().size()).stream()
-                .map(WatchHistory::eventOf)
-                .map(event ->
-                        new WatchedEvent(event, filter.wantsPrevious() ? recentValues.previousOf(event, view) : null))
-                .toList();
+        List<WatchedEvent> events = readEvents(stored, view);
         kept.addFirst(new Batch(
                 filter, reading.from, stored.through(), reading.hasReachedEnd(), stored.sizeBytes(), events, null));
         return kept.getFirst();
+    }
+
+    private List<WatchedEvent> readEvents(StoredEvents stored, View view) {
+        List<Event> events = stored.changes().read(0, stored.changes().size()).stream()
+                .map(WatchHistory::eventOf)
+                .toList();
+        StoredKeys positions = stored.previous();
+        if (positions == null) {
+            return events.stream().map(event -> new WatchedEvent(event, null)).toList();
+        }
+        List<@Nullable MvccKeyValue> previous = readPrevious(events, positions, view);
+        return IntStream.range(0, events.size())
+                .mapToObj(index -> new WatchedEvent(events.get(index), previous.get(index)))
+                .toList();
+    }
+
+    /** The states that exist and are not in memory are read together, as far as they follow each other. */
+    private List<@Nullable MvccKeyValue> readPrevious(List<Event> events, StoredKeys positions, View view) {
+        List<@Nullable MvccKeyValue> states = new ArrayList<>(events.size());
+        for (int index = 0; index < events.size(); index++) {
+            boolean exists = positions.messageSizeBytes(index) > 0;
+            MvccKeyValue recent = exists ? recentValues.takePreviousOf(events.get(index), view) : null;
+            if (!exists || recent != null) {
+                states.addAll(positions.read(states.size(), index));
+                states.add(recent);
+            }
+        }
+        states.addAll(positions.read(states.size(), events.size()));
+        return states;
     }
 
     private static Event eventOf(MvccKeyValue record) {
