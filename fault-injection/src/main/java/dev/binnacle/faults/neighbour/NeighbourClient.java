@@ -102,11 +102,12 @@ final class NeighbourClient {
         }
     }
 
-    /** In each round the watch takes one response, which has about a quarter of the events of a round. */
+    /** In each round the watch takes one response, which has at most a third of the events of a round. */
     private void keepQueue() {
         for (queueRound = 1; queueRound <= shape.updateCount() && calls.hasEndedInTime(); queueRound++) {
             long startNs = System.nanoTime();
-            calls.step("update", () -> write(shape.keys().count()));
+            // One after the other, so that a put meets a store that is full only for a moment.
+            calls.step("update", () -> write(shape.keys().count(), TXN_PUTS_MAX, 1));
             calls.step("delete", this::delete);
             if (queueRound % QUEUE_ROUNDS_PER_COMPACTION == 1) {
                 calls.step("compact", this::compact);
@@ -155,6 +156,10 @@ final class NeighbourClient {
                 (int) Math.max(1, Math.min(Math.min(TXN_PUTS_MAX, shape.keys().count()), TXN_BYTES_MAX / recordBytes));
         int openCount = (int) Math.max(
                 1, Math.min(OPEN_CALLS_MAX, Math.min(OPEN_PUTS_MAX, OPEN_BYTES_MAX / recordBytes) / batchCount));
+        write(putCount, batchCount, openCount);
+    }
+
+    private void write(int putCount, int batchCount, int openCount) {
         for (int first = 0; first < putCount && calls.awaitFewerThan(openCount); first += batchCount) {
             sendPuts(IntStream.range(first, Math.min(putCount, first + batchCount))
                     .mapToObj(number -> KeyRequests.put(key(number), value, 0))
