@@ -106,6 +106,33 @@ class OwnModelsTest {
     }
 
     @Test
+    void an_effect_on_another_key_counts_even_if_the_order_of_the_calls_hides_it() {
+        HistoryBuilder builder = new HistoryBuilder();
+        builder.add(0, 0, 30, ok("move", "a", "b", Nil.NIL));
+        builder.add(1, 10, 20, ok("put", "a", 7, Nil.NIL));
+        builder.add(1, 40, 50, ok("get", "b", Nil.NIL, 7));
+
+        assertThat(Checker.report(builder.build(HistorySource.of("own", "test")), MAP, CheckOptions.defaults())
+                        .text())
+                .startsWith("LINEARIZABLE");
+    }
+
+    @Test
+    void a_lost_write_to_a_map_is_found_among_many_timeouts_on_other_keys() {
+        HistoryBuilder builder = new HistoryBuilder();
+        for (int key = 0; key < 40; key++) {
+            builder.add(key, key, 0, new Shape("put", key, 1, Nil.NIL, Outcome.UNKNOWN));
+        }
+        builder.add(50, 100, 110, ok("put", "a", 7, Nil.NIL));
+        builder.add(50, 120, 130, ok("get", "a", Nil.NIL, Nil.NIL));
+
+        assertThat(Checker.report(builder.build(HistorySource.of("own", "test")), MAP, CheckOptions.defaults())
+                        .text())
+                .startsWith("VIOLATION")
+                .contains("put a 7");
+    }
+
+    @Test
     void a_model_that_ignores_the_key_has_a_state_for_each() {
         assertVerdict(VERSIONS, Verdict.LINEARIZABLE, ok("bump", "a", Nil.NIL, 1), ok("bump", "b", Nil.NIL, 1));
     }

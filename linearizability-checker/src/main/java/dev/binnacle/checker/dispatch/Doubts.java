@@ -108,6 +108,7 @@ final class Doubts {
         if (!OwnModels.isOwn(model) && Signatures.names().contains(model.name())) {
             Signature signature = Signatures.of(model.name());
             ofKeys(history).ifPresent(doubts::add);
+            ofValues(history, signature).ifPresent(doubts::add);
             ofArguments(history, signature, other -> check.apply(other, model)).ifPresent(doubts::add);
             ofResults(history, model, passed, other -> check.apply(history, other))
                     .ifPresent(doubts::add);
@@ -121,6 +122,16 @@ final class Doubts {
                 ? Optional.empty()
                 : Optional.of(quote(history, keyless) + " has no key, but other operations have one, so it was not"
                         + " compared with them. Give each operation the key of its object");
+    }
+
+    /** A recorder that has lost or misnamed the values leaves writes of nil and reads of nil, which always agree. */
+    private static Optional<String> ofValues(History history, Signature signature) {
+        boolean hasValue = history.shapes().stream().anyMatch(shape -> shape.argument() != Nil.NIL);
+        int write = hasValue ? -1 : first(history, signature::takesValue);
+        return write < 0
+                ? Optional.empty()
+                : Optional.of("the history passes, but neither " + quote(history, write)
+                        + " nor any other write has a value. Record it in the field value");
     }
 
     private static Optional<String> ofArguments(

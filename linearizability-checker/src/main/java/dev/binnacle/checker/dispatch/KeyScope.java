@@ -31,6 +31,8 @@ import java.util.Optional;
 public final class KeyScope {
     private static final int PROBED_MAX = 10_000;
 
+    private static final long SHORT_SEARCH_NS_MAX = 3_000_000_000L;
+
     private KeyScope() {}
 
     private record Undivided<S>(Specification<S> divided) implements Specification<S> {
@@ -87,13 +89,48 @@ public final class KeyScope {
             return new CheckResult<>(
                     history, whole, SplitHistory.of(history, whole), parts, "", System.nanoTime() - startNs);
         }
-        Duration left = Duration.ofNanos(Math.max(0, options.timeLimitNs() - byKey.checkNs()));
+        Duration brief = Duration.ofNanos(Math.min(SHORT_SEARCH_NS_MAX, half.toNanos()));
+        if (byKey.violation().isPresent()
+                && seemsIndependent(
+                        history, specification, byKey.violation().get().failingOperation())
+                && !ParallelCheck.check(history, whole, options.withTimeLimit(brief))
+                        .isValid()) {
+            return byKey;
+        }
+        Duration left = Duration.ofNanos(Math.max(0, options.timeLimitNs() - (System.nanoTime() - startNs)));
         CheckResult<S> result = ParallelCheck.check(history, whole, options.withTimeLimit(left));
         List<PartVerdict> parts = result.undecided()
                 .<List<PartVerdict>>map(
                         part -> List.of(new PartVerdict.Undecided(0, advice(part, byKey), part.reached())))
                 .orElse(result.parts());
         return new CheckResult<>(history, whole, result.split(), parts, result.cause(), System.nanoTime() - startNs);
+    }
+
+    /**
+     * Whether no operation shows an effect of one key on another: in a run of all of them, each is possible in the
+     * shared state exactly if it is in the state of its key, and so is the failing one after each. A search of the
+     * shared state rarely ends if operations lack a response, so this decides violations, but never a pass.
+     */
+    private static <S> boolean seemsIndependent(History history, Specification<S> specification, int failing) {
+        Shape failed = history.shape(failing);
+        Map<Object, S> states = new HashMap<>();
+        S shared = specification.initial();
+        for (int operation = 0; operation < history.size(); operation++) {
+            Shape shape = history.shape(operation);
+            S own = states.getOrDefault(shape.key(), specification.initial());
+            Optional<S> nextOwn = apply(specification, shape, own);
+            Optional<S> nextShared = apply(specification, shape, shared);
+            states.put(shape.key(), nextOwn.orElse(own));
+            shared = nextShared.orElse(shared);
+            S ofFailed = states.getOrDefault(failed.key(), specification.initial());
+            if (shape.key() == Nil.NIL
+                    || nextOwn.isPresent() != nextShared.isPresent()
+                    || apply(specification, failed, ofFailed).isPresent()
+                            != apply(specification, failed, shared).isPresent()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static String advice(PartVerdict.Undecided whole, CheckResult<?> byKey) {

@@ -23,7 +23,8 @@ import java.util.TreeSet;
  * response may follow the earlier ones of its client at any distance, or be left out.
  *
  * <p>Real systems stay near real time, and a wrong choice shows as a client that cannot go on. So the first rounds
- * place no change that was called long after the oldest operation that waits. Only the last round proves a violation.
+ * place no change that was called long after the oldest operation that waits, and take every step that leaves the
+ * state as it is for a read. Only the last round proves a violation.
  */
 final class SessionSearch<S> {
     private static final int FIRST_LEAD = 8;
@@ -142,7 +143,8 @@ final class SessionSearch<S> {
             Action<S> action = Objects.requireNonNull(actions.get(operation));
             S state = states.get(part[operation]);
             S next = action.apply(state);
-            if (next != null && action.effect() == Effect.OBSERVES) {
+            boolean seemsRead = lead < history.size() && state.equals(next) && isRequired(operation);
+            if (seemsRead || (next != null && action.effect() == Effect.OBSERVES)) {
                 return new ArrayDeque<>(List.of(operation));
             }
             if (state.equals(next) && isRequired(operation)) {

@@ -125,6 +125,12 @@ public record Signature(String name, String title, List<Entry> functions) {
         return phrases;
     }
 
+    /** Whether the function stores its argument. */
+    public boolean takesValue(Shape shape) {
+        Entry function = entry(shape);
+        return function != null && (function.argument == ValueShape.VALUE || function.argument == ValueShape.SCALAR);
+    }
+
     public boolean hasUnusedArgument(Shape shape) {
         Entry function = entry(shape);
         return function != null

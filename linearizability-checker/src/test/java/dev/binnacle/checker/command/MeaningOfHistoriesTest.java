@@ -117,6 +117,7 @@ class MeaningOfHistoriesTest {
                 "0 lock :a; 0 unlock :a; 1 lock :b | | 0 | Not judged: the argument of 'lock'",
                 "0 acquire nil -> 7; 0 release nil | | 0 | Not judged: the result of 'acquire'",
                 "0 increment nil -> :done; 1 read nil -> 1 | | 0 | LINEARIZABLE",
+                "0 write nil :val 1; 1 read nil -> nil :val 2 | | 2 | nor any other write has a value",
                 "0 lock :a; 1 unlock :b | | 2 | name neither an object nor its owner",
                 "0 add 1; 1 read nil -> #{} :final? true; 2 read nil -> #{1} :final? true | --model set-full | 1 | A final read",
                 "0 write 1; 0 write 2; 1 read nil -> 1 | --consistency sequential | 0 | VALID",
