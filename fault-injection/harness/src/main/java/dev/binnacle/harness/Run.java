@@ -5,6 +5,8 @@ import dev.binnacle.harness.nemesis.RunClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -12,6 +14,9 @@ import java.util.concurrent.TimeUnit;
 /** One run of a test, from the start of its nodes to its verdict. */
 final class Run<C> {
     private static final long EXIT_WAIT_SECONDS_MAX = 60;
+
+    /** The clients go on this long once the system serves again, so that they see what the last fault has done. */
+    private static final Duration AFTER_FAULTS = Duration.ofSeconds(1);
 
     private final Plan<C> plan;
     private final Evidence evidence;
@@ -62,7 +67,7 @@ final class Run<C> {
     private void record() throws IOException {
         Path folder = evidence.createFolder();
         NodeCluster cluster = plan.nodes.newCluster(plan.seed);
-        Workspace workspace = Workspace.open(plan);
+        Workspace workspace = new Workspace(plan);
         try (HistoryFile history = evidence.createHistory()) {
             cluster.start(plan, workspace.directory(), folder);
             RunClock clock = new RunClock();
@@ -100,6 +105,7 @@ final class Run<C> {
         nemesis.problems().forEach(evidence::addProblem);
         clients.await(() -> false, plan.duration.minusNanos(clock.nowNs() - nemesis.scheduleStartNs()));
         if (requireService(clients, "the end of the faults")) {
+            clients.await(() -> false, Collections.min(List.of(plan.duration, AFTER_FAULTS)));
             clients.await(history::hasEnoughAnswers, plan.recoveryTimeout);
         }
         clients.stop();

@@ -5,20 +5,39 @@ import dev.binnacle.local.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The directory for the data of the nodes, which is removed with all that depends on it. */
-record Workspace(Path directory, @Nullable ClusterReservation reservation) implements AutoCloseable {
+final class Workspace implements AutoCloseable {
+    private static final long EXIT_WAIT_SECONDS_MAX = 60;
+
+    private final Path directory;
+    private final @Nullable ClusterReservation reservation;
+    private final CompletableFuture<List<String>> closed = new CompletableFuture<>();
+
     /**
      * Processes and mounts would outlast a JVM that is killed, so they get a reservation, under which the next run
      * finds them. All other tests also work on systems other than Linux.
      */
-    static Workspace open(Plan<?> plan) throws IOException {
+    Workspace(Plan<?> plan) throws IOException {
         if (plan.nodes.kind() == Nodes.Kind.COMMAND || plan.hasPowerCuts()) {
-            ClusterReservation reservation = ClusterReservation.acquire();
-            return new Workspace(reservation.directory(), reservation);
+            reservation = ClusterReservation.acquire();
+            directory = reservation.directory();
+            // When the JVM ends, the reservation cleans too, and would kill the commands with which the run does so.
+            reservation.setBackendCleaner(
+                    same -> closed.completeOnTimeout(List.of(), EXIT_WAIT_SECONDS_MAX, TimeUnit.SECONDS)
+                            .join());
+        } else {
+            reservation = null;
+            directory = Files.createTempDirectory("binnacle-nodes");
         }
-        return new Workspace(Files.createTempDirectory("binnacle-nodes"), null);
+    }
+
+    Path directory() {
+        return directory;
     }
 
     @Override
@@ -28,7 +47,10 @@ record Workspace(Path directory, @Nullable ClusterReservation reservation) imple
             return;
         }
         try (reservation) {
+            reservation.setBackendCleaner(same -> List.of());
             reservation.clean();
+        } finally {
+            closed.complete(List.of());
         }
     }
 }

@@ -29,8 +29,8 @@ public final class RecordingBenchmark {
         Path output = Path.of(arguments[0]);
         run(output, 20_000, Duration.ofSeconds(1)); // loads and compiles the code
         double perSecond = run(output, Integer.MAX_VALUE, Duration.ofSeconds(3));
-        double small = heapMib(output, Duration.ofSeconds(2));
-        double large = heapMib(output, Duration.ofSeconds(20));
+        double small = heapMib(output, Duration.ofSeconds(1)); // each run goes on for another second
+        double large = heapMib(output, Duration.ofSeconds(19));
         System.out.printf(
                 Locale.ROOT,
                 "%.0f operations a second; %.1f MiB for 2 s and %.1f MiB for 20 s%n",
