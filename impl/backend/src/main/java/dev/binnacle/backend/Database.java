@@ -4,6 +4,7 @@ import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.statemachine.file.DirectoryLock;
 import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.file.FreeSpace;
 import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import dev.binnacle.store.Invariant;
@@ -148,7 +149,7 @@ class Database {
     }
 
     SnapshotReceiver receiver() {
-        return new FileSnapshotReceiver(directory, config);
+        return new FileSnapshotReceiver(directory, config, () -> FreeSpace.of(directory.path()));
     }
 
     /** Counts the records that were appended through {@code last}, and all other writes once they are committed. */

@@ -4,11 +4,13 @@ import dev.binnacle.backend.snapshot.SnapshotHeader;
 import dev.binnacle.backend.snapshot.SnapshotReader;
 import dev.binnacle.backend.snapshot.TreeDecoder;
 import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.file.FreeSpace;
 import dev.binnacle.statemachine.storage.LogPosition;
 import dev.binnacle.statemachine.storage.ReceivedSnapshot;
 import dev.binnacle.statemachine.storage.SnapshotException;
 import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import java.io.IOException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the database of a snapshot in {@link DatabaseDirectory#unfinished}. */
@@ -18,6 +20,7 @@ final class FileSnapshotReceiver implements SnapshotReceiver {
 
     private final DatabaseDirectory directory;
     private final BackendConfig config;
+    private final Supplier<FreeSpace> freeSpace;
     private @Nullable Transfer transfer;
     private long receivedBytes;
 
@@ -25,7 +28,8 @@ final class FileSnapshotReceiver implements SnapshotReceiver {
 
     private record Received(LogPosition applied) implements ReceivedSnapshot {}
 
-    FileSnapshotReceiver(DatabaseDirectory directory, BackendConfig config) {
+    FileSnapshotReceiver(DatabaseDirectory directory, BackendConfig config, Supplier<FreeSpace> freeSpace) {
+        this.freeSpace = freeSpace;
         this.directory = directory;
         this.config = config;
     }
@@ -69,7 +73,7 @@ final class FileSnapshotReceiver implements SnapshotReceiver {
 
     @Override
     public void requireSpace(long sizeBytes) throws IOException {
-        DurableFiles.requireSpace(directory.path(), sizeBytes, "a snapshot from the leader");
+        freeSpace.get().require(directory.path(), sizeBytes, "a snapshot from the leader");
     }
 
     @Override

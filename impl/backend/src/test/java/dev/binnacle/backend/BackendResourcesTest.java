@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.file.Revision;
 import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.file.FreeSpace;
 import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.statemachine.storage.CopyStream;
 import dev.binnacle.statemachine.storage.DatabaseDamagedException;
@@ -227,8 +228,8 @@ class BackendResourcesTest {
 
     @Test
     void a_transfer_stops_16_mebibytes_before_it_has_filled_the_disk() {
-        var full = new DatabaseDirectory(directory.resolve("missing"), DurableFiles.DISK); // has no free space
-        SnapshotReceiver receiver = new FileSnapshotReceiver(full, commitOnFlush());
+        var files = new DatabaseDirectory(directory, DurableFiles.DISK);
+        SnapshotReceiver receiver = new FileSnapshotReceiver(files, commitOnFlush(), () -> new FreeSpace(20_000_000));
 
         assertThatThrownBy(() -> receiver.storeChunk(0, new byte[1_000_000]))
                 .hasMessageStartingWith("a snapshot from the leader needs 21 MB");
