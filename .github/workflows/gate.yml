@@ -89,12 +89,7 @@ jobs:
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: '17', cache: maven }
       - name: no slower than the base commit, which takes turns with it
-        run: |
-          set -o pipefail
-          head/binnacle bench --quick --alone --previous base/binnacle --margin 0.2 --tail-margin 1 --out runs/head | tee bench.log
-      - name: verdict
-        if: always()
-        run: tail -n 1 bench.log >> "$GITHUB_STEP_SUMMARY"
+        run: head/binnacle bench --quick --alone --previous base/binnacle --margin 0.2 --tail-margin 1 --out runs/head --summary "$GITHUB_STEP_SUMMARY"
       - uses: actions/upload-artifact@v4
         if: always()
         with: { name: performance, path: runs, if-no-files-found: ignore }

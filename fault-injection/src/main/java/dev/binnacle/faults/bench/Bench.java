@@ -116,7 +116,7 @@ final class Bench {
         }
         for (PreparedRequest request : requests) {
             LoadDriver.run(new LoadDriver.LoadOptions(
-                    cluster.leader().clientAddress(), request, 20, new LoadDriver.LoadModel(5, 0), 0, WARM_UP_NS));
+                    plan.target(cluster).clientAddress(), request, 20, new LoadDriver.LoadModel(5, 0), 0, WARM_UP_NS));
         }
         for (Experiment experiment : experiments) {
             // It is one long operation; the other experiments warm up by themselves.

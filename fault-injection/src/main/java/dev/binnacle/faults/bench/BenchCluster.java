@@ -225,6 +225,19 @@ final class BenchCluster implements AutoCloseable {
         throw new IOException("no member of " + system.name() + " became leader; see " + directory);
     }
 
+    /** Waits for a leader, and returns a member that says that another one leads. */
+    BenchMember follower() throws IOException {
+        BenchMember leader = leader();
+        return members.stream()
+                .filter(member -> member != leader)
+                .filter(member -> member.status()
+                        .filter(status -> status.getLeader() != 0
+                                && status.getLeader() != status.getHeader().getMemberId())
+                        .isPresent())
+                .findFirst()
+                .orElseThrow(() -> new IOException("no member of " + system.name() + " says that it is a follower"));
+    }
+
     enum LeaderFault {
         KILLED,
         SILENT

@@ -7,7 +7,6 @@ import dev.binnacle.faults.host.Checkout;
 import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.reports.compare.BenchComparison;
 import dev.binnacle.reports.compare.Margins;
-import dev.binnacle.reports.compare.MedianTable;
 import dev.binnacle.reports.json.MalformedFileException;
 import dev.binnacle.reports.page.ReportWriter;
 import dev.binnacle.reports.run.Activity;
@@ -26,6 +25,7 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -38,8 +38,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -66,6 +64,7 @@ import picocli.CommandLine.Option;
             "  ./binnacle bench --store kine.store --quick      another store, in the cases that it supports",
             "  ./binnacle bench --quick --against runs/accepted --margin 0.1     fails if slower by more than 10 %%",
             "  ./binnacle bench --quick --alone --previous ../base/binnacle --margin 0.2 --tail-margin 1",
+            "  ./binnacle bench --alone --previous ../base/binnacle --cases range-1x1 --follower --metrics p50Us",
             "",
             "Exit codes: 0 measured (and within the margin), 1 slower by more than the margin, 2 inconclusive, 3 failed.",
             "Run it on a quiet machine: the report shows how many cores other processes used."
@@ -136,7 +135,10 @@ public final class BenchCommand extends Subcommand {
     @Option(names = "--quick", description = "put, range, start and failover only, 2 s each")
     private boolean isQuick;
 
-    @Option(names = "--cases", paramLabel = "REGEX", description = "only cases whose whole name matches")
+    @Option(
+            names = "--cases",
+            paramLabel = "REGEX",
+            description = "only cases whose whole name matches; each alternative must match one")
     private String cases = ".*";
 
     @Option(names = "--rounds", paramLabel = "N", description = "number of measurements of each case (default: 7)")
@@ -168,8 +170,24 @@ public final class BenchCommand extends Subcommand {
     @Option(
             names = "--tail-margin",
             paramLabel = "SHARE",
-            description = "the margin for p99 and failover, which vary most (default: as --margin)")
+            description = "the margin for p99 and above and for failover, which vary most (default: as --margin)")
     private @Nullable Double tailMargin;
+
+    @Option(
+            names = "--metrics",
+            paramLabel = "NAME",
+            split = ",",
+            description = "only these metrics decide a comparison, such as p50Us,perSecond (default: all usual ones)")
+    private List<String> metrics = new ArrayList<>();
+
+    @Option(names = "--members", paramLabel = "N", description = "members of each cluster, from 3 to 9 (default: 3)")
+    private @Nullable Integer memberCount;
+
+    @Option(names = "--follower", description = "send to a follower what would go to the leader")
+    private boolean loadsFollower;
+
+    @Option(names = "--summary", paramLabel = "FILE", description = "append the results to this file, in Markdown")
+    private @Nullable Path summaryFile;
 
     @Override
     public Integer call() throws IOException, MalformedFileException, InterruptedException {
@@ -178,7 +196,10 @@ public final class BenchCommand extends Subcommand {
         RunDirectory acceptedRun;
         try {
             plan = plan();
-            margins = new Margins(margin, tailMargin == null ? margin : tailMargin);
+            margins = new Margins(
+                    margin,
+                    tailMargin == null ? margin : tailMargin,
+                    metrics.stream().map(Metric::named).toList());
             acceptedRun = accepted == null ? null : RunDirectory.read(accepted);
         } catch (MalformedFileException | IllegalArgumentException e) {
             throw usageError(String.valueOf(e.getMessage()));
@@ -186,11 +207,14 @@ public final class BenchCommand extends Subcommand {
         if (roundsMax != null && roundsMax < rounds) {
             throw usageError("--rounds-max is " + roundsMax + ", but must be at least --rounds, which is " + rounds);
         }
-        if (acceptedRun != null && !acceptedRun.run().isBench()) {
-            throw usageError("--against needs the run of a bench, but " + accepted + " is a campaign");
+        if (!metrics.isEmpty() && previous == null && accepted == null) {
+            throw usageError("--metrics decide a comparison, so name a baseline with --previous or --against");
         }
         if (acceptedRun != null) {
-            requireSameDelays(acceptedRun);
+            requireComparable(acceptedRun, plan);
+        }
+        if (summaryFile != null) { // a file that cannot be written must not show only after hours
+            Files.writeString(summaryFile, "", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         }
         try {
             return measure(plan, run -> comparisons(run, acceptedRun, margins));
@@ -203,11 +227,43 @@ public final class BenchCommand extends Subcommand {
         return new Delays(roundTripMs, syncMs);
     }
 
-    private void requireSameDelays(RunDirectory acceptedRun) {
-        String earlier = acceptedRun.run().environment().properties().getOrDefault(Delays.PROPERTY, Delays.NONE.text());
-        if (!earlier.equals(delays().text())) {
-            throw usageError("--against: " + accepted + " was measured with other delays; use " + earlier);
+    private void requireComparable(RunDirectory acceptedRun, BenchPlan plan) {
+        if (!acceptedRun.run().isBench()) {
+            throw usageError("--against needs the run of a bench, but " + accepted + " is a campaign");
         }
+        Map<String, String> earlier = acceptedRun.run().environment().properties();
+        String earlierDelays = earlier.getOrDefault(Delays.PROPERTY, Delays.NONE.text());
+        if (!earlierDelays.equals(delays().text())) {
+            throw usageError("--against: " + accepted + " was measured with other delays; use " + earlierDelays);
+        }
+        String earlierLayout = earlier.getOrDefault(ClusterLayout.PROPERTY, ClusterLayout.USUAL.text());
+        if (!earlierLayout.equals(layoutOfOptions().text())) {
+            throw usageError("--against: " + accepted + " was measured with " + earlierLayout + "; use the same");
+        }
+        List<String> lacking = plan.cases().stream()
+                .filter(each -> !acceptedRun.run().activity().cases().contains(each))
+                .map(BenchCase::name)
+                .toList();
+        if (!lacking.isEmpty() && new CasePattern(cases).namesCases()) {
+            throw usageError("--against: " + accepted + " lacks the cases " + String.join(", ", lacking)
+                    + ", which could not be judged; leave them out of --cases, or accept a run that has them");
+        }
+    }
+
+    private ClusterLayout layoutOfOptions() {
+        return new ClusterLayout(memberCount == null ? BenchPlan.MEMBER_COUNT : memberCount, loadsFollower);
+    }
+
+    private ClusterLayout layout(@Nullable StoreFile store) {
+        if (memberCount != null && store != null) {
+            throw new IllegalArgumentException("--members does not go with --store; set the nodes in " + storeFile);
+        }
+        if (memberCount != null
+                && (memberCount < BenchPlan.MEMBER_COUNT || memberCount > ClusterLayout.MEMBER_COUNT_MAX)) {
+            throw new IllegalArgumentException(
+                    "--members must be between " + BenchPlan.MEMBER_COUNT + " and " + ClusterLayout.MEMBER_COUNT_MAX);
+        }
+        return store == null ? layoutOfOptions() : new ClusterLayout(store.memberCount(), loadsFollower);
     }
 
     private void requireDelayedSyncs(BenchPlan plan) throws IOException {
@@ -241,9 +297,10 @@ public final class BenchCommand extends Subcommand {
                         started, Duration.between(started, Instant.now()).toMillis()),
                 validators,
                 Activity.ofBench(plan.cases()));
+        List<BenchComparison> comparisons;
         try (RunWriter writer = RunWriter.create(runDirectory)) {
             Bench bench = new Bench(benchSystems, plan, delays(), data, writer, this::printMeasurement);
-            List<BenchComparison> comparisons = runUntilDecided(
+            comparisons = runUntilDecided(
                     bench,
                     plan,
                     () -> compare.apply(new RunDirectory(
@@ -260,11 +317,7 @@ public final class BenchCommand extends Subcommand {
             comparisons.forEach(comparison -> validators.add(comparison.result()));
             writer.finish(summary.apply(validators));
         }
-        RunDirectory runDirectoryRead = RunDirectory.read(runDirectory);
-        Path page = runDirectory.resolve(ReportWriter.PAGE);
-        ReportWriter.write(runDirectoryRead, page);
-        MedianTable.lines(runDirectoryRead).forEach(out()::println);
-        return printVerdict(runDirectoryRead.run(), page);
+        return report(runDirectory, comparisons);
     }
 
     private List<BenchComparison> runUntilDecided(Bench bench, BenchPlan plan, Supplier<List<BenchComparison>> compare)
@@ -317,6 +370,10 @@ public final class BenchCommand extends Subcommand {
             throw new IllegalArgumentException(
                     "the api and the nodes of " + storeFile + " allow none of the cases " + skipped);
         }
+        if (!skipped.isEmpty() && new CasePattern(cases).namesCases()) {
+            throw new IllegalArgumentException("the api and the nodes of " + storeFile + " do not allow the cases "
+                    + skipped + ", which could not be judged; leave them out of --cases");
+        }
         notJudged.addAll(store.api().notJudged());
         notJudged.add("TLS");
         if (!skipped.isEmpty()) {
@@ -326,31 +383,20 @@ public final class BenchCommand extends Subcommand {
     }
 
     private BenchPlan plan() throws IOException {
-        Pattern namePattern;
-        try {
-            namePattern = Pattern.compile(cases);
-        } catch (PatternSyntaxException e) {
-            throw new IllegalArgumentException("--cases: " + e.getDescription() + " in " + cases);
-        }
         List<Experiment> external = externalExperiments();
         StoreFile store = storeFile == null ? null : StoreFile.read(storeFile);
         List<BenchCase> allCases = new ArrayList<>(BenchPlan.casesOf(scope(), external));
         if (store != null && store.api().isKubernetes() && scope() == BenchPlan.Scope.QUICK) {
             allCases.addAll(KubernetesTraffic.calmStart().cases()); // in place of the puts
         }
-        List<BenchCase> selectedCases = allCases.stream()
-                .filter(benchCase -> namePattern.matcher(benchCase.name()).matches())
-                .toList();
-        if (selectedCases.isEmpty()) {
-            throw new IllegalArgumentException("--cases " + cases + " matches none of "
-                    + allCases.stream().map(BenchCase::name).toList());
-        }
+        List<BenchCase> selectedCases = new CasePattern(cases).select(allCases);
         double measurementSeconds = seconds == null ? (isQuick ? 2 : 3) : seconds;
         return new BenchPlan(
                 store == null ? selectedCases : supportedCases(store, selectedCases),
                 rounds,
                 measurementSeconds,
                 external,
+                layout(store),
                 store);
     }
 
@@ -391,7 +437,7 @@ public final class BenchCommand extends Subcommand {
                                 .toList(),
                         String.join(" ", benchSystem.command())))
                 .toList();
-        Map<String, String> properties = BenchEnvironment.environment(checkout, delays());
+        Map<String, String> properties = BenchEnvironment.environment(checkout, delays(), layoutOfOptions());
         benchSystems.stream()
                 .filter(system -> system.name().equals("etcd"))
                 .forEach(etcdSystem -> properties.put(
@@ -413,50 +459,20 @@ public final class BenchCommand extends Subcommand {
     }
 
     private void printMeasurement(Measurement measurement) {
-        String figures = measurement.metrics().entrySet().stream()
-                .filter(each -> List.of(
-                                Metric.PER_SECOND,
-                                Metric.P50_US,
-                                Metric.P99_US,
-                                Metric.P999_US,
-                                Metric.CPU_US_PER_REQUEST,
-                                Metric.ANONYMOUS_MIB,
-                                Metric.OTHER_CORES,
-                                Metric.MAJOR_FAULTS,
-                                Metric.WARM_UP_MS,
-                                Metric.DISK_MIB,
-                                Metric.ADDED_ROUND_TRIP_US,
-                                Metric.ADDED_SYNC_US,
-                                Metric.START_MS,
-                                Metric.DURATION_MS,
-                                Metric.CPU_MS,
-                                Metric.FAILOVER_MS)
-                        .contains(each.getKey()))
-                .map(each -> String.format(Locale.ENGLISH, "%s %.4g", each.getKey(), each.getValue()))
-                .collect(Collectors.joining("  "));
-        out().printf(
-                        Locale.ROOT,
-                        "  round %d/%d  %-22s %-9s %s%n",
-                        measurement.round(),
-                        lastRound,
-                        measurement.benchCase(),
-                        measurement.system(),
-                        figures);
+        out().println(BenchOutput.progressLine(measurement, lastRound));
     }
 
-    private int printVerdict(RunSummary run, Path page) {
-        for (ValidatorResult validator : run.validators()) {
-            if (validator.verdict() != run.verdict() || !validator.evidence().isEmpty()) {
-                out().println(validator.summary());
-                validator.details().forEach(detail -> out().println("  " + detail));
-            }
+    private int report(Path runDirectory, List<BenchComparison> comparisons)
+            throws IOException, MalformedFileException {
+        RunDirectory run = RunDirectory.read(runDirectory);
+        Path page = runDirectory.resolve(ReportWriter.PAGE);
+        ReportWriter.write(run, page);
+        BenchOutput output = new BenchOutput(run, comparisons);
+        output.lines(page).forEach(out()::println);
+        if (summaryFile != null) {
+            output.appendSummaryTo(summaryFile);
         }
-        String reasons = run.validators().stream()
-                .filter(validator -> validator.verdict() == run.verdict())
-                .map(ValidatorResult::summary)
-                .collect(Collectors.joining(" "));
-        out().println(run.verdict() + "  bench  " + reasons + "  " + page);
-        return switch (run.verdict()) {
+        return switch (run.run().verdict()) {
             case VALID -> ExitCodes.SUCCESS;
             case INVALID -> ExitCodes.FAILURE;
             case UNKNOWN, NOT_APPLICABLE -> ExitCodes.UNDECIDED;

@@ -2,6 +2,7 @@ package dev.binnacle.faults.bench;
 
 import dev.binnacle.faults.store.StoreFile;
 import dev.binnacle.reports.run.BenchCase;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,6 +21,7 @@ record BenchPlan(
         int rounds,
         double seconds,
         List<Experiment> external,
+        ClusterLayout layout,
         @Nullable StoreFile store) {
     static final int VALUE_BYTES = 256;
     static final int MEMBER_COUNT = 3;
@@ -50,7 +52,11 @@ record BenchPlan(
 
     /** The size of a cluster, unless an experiment asks for one member. */
     int memberCount() {
-        return store == null ? MEMBER_COUNT : store.memberCount();
+        return layout.memberCount();
+    }
+
+    BenchMember target(BenchCluster cluster) throws IOException {
+        return layout.loadsFollower() ? cluster.follower() : cluster.leader();
     }
 
     boolean usesWholeApi() {

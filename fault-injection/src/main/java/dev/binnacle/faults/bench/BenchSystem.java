@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +68,12 @@ record BenchSystem(
     /** The Binnacle of a package or of another checkout. */
     static BenchSystem launcher(String name, Path launcher) throws IOException {
         String path = launcher.toAbsolutePath().toString();
-        return new BenchSystem(name, readVersion(path, "server", "--version"), List.of(path, "server"));
+        String version = readVersion(path, "server", "--version");
+        Path root = Objects.requireNonNull(launcher.toRealPath().getParent());
+        if (Files.exists(root.resolve(".git")) && Files.exists(root.resolve("mvnw"))) {
+            version = version.replaceFirst(" \\(commit .*", "") + " " + BenchEnvironment.commit(root);
+        }
+        return new BenchSystem(name, version, List.of(path, "server"));
     }
 
     static BenchSystem etcd(Path binary) throws IOException {

@@ -49,6 +49,11 @@ final class CaseRecorder {
         return (long) (plan.seconds() * 1e9);
     }
 
+    /** The member that gets the load of a case that uses only one. */
+    BenchMember target() throws IOException {
+        return plan.target(cluster);
+    }
+
     boolean isSelected(BenchCase benchCase) {
         return plan.cases().contains(benchCase);
     }

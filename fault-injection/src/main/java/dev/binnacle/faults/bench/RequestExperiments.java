@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Experiments that repeat one kind of request on the leader. */
+/** Experiments that repeat one kind of request on one member, which is usually the leader. */
 final class RequestExperiments {
     private static final int OPEN_CONNECTIONS = 16;
     private static final int PUTS_PER_TRANSACTION = 8;
@@ -48,7 +48,7 @@ final class RequestExperiments {
                 List.of(benchCase),
                 Experiment.WARM_CLUSTER,
                 (cluster, recorder) -> recorder.recordWarmLoad(
-                        benchCase, request.payloadBytes(), load(cluster.leader(), request, kind)));
+                        benchCase, request.payloadBytes(), load(recorder.target(), request, kind)));
     }
 
     static CaseRecorder.Load load(BenchMember member, PreparedRequest request, BenchCase.LoadKind kind) {
@@ -87,7 +87,7 @@ final class RequestExperiments {
         BenchCase benchCase =
                 new BenchCase("put-bytes-" + valueBytes, "put", new ClosedLoop(1, clientCount), valueBytes);
         return new Experiment(List.of(benchCase), Experiment.WARM_CLUSTER, (cluster, recorder) -> {
-            KVGrpc.KVStub keys = KVGrpc.newStub(cluster.leader().channel());
+            KVGrpc.KVStub keys = KVGrpc.newStub(recorder.target().channel());
             ByteString value = BenchRequests.value(valueBytes);
             recorder.recordWarmLoad(
                     benchCase,
@@ -106,7 +106,7 @@ final class RequestExperiments {
     static Experiment readModifyWrite() {
         BenchCase benchCase = new BenchCase("stm", "stm", new ClosedLoop(1, CLIENT_COUNT), BenchPlan.VALUE_BYTES);
         return new Experiment(List.of(benchCase), Experiment.WARM_CLUSTER, (cluster, recorder) -> {
-            KVGrpc.KVStub keys = KVGrpc.newStub(cluster.leader().channel());
+            KVGrpc.KVStub keys = KVGrpc.newStub(recorder.target().channel());
             ByteString value = BenchRequests.value(BenchPlan.VALUE_BYTES);
             recorder.recordWarmLoad(benchCase, 0, ClientLoad.timed(CLIENT_COUNT, (client, number) -> {
                 String key = "stm" + number % STM_KEY_COUNT;
@@ -125,7 +125,7 @@ final class RequestExperiments {
     static Experiment keepAlives() {
         BenchCase benchCase = new BenchCase("keepalive", "keepalive", new ClosedLoop(1, CLIENT_COUNT), 0);
         return new Experiment(List.of(benchCase), Experiment.WARM_CLUSTER, (cluster, recorder) -> {
-            LeaseGrpc.LeaseStub leases = LeaseGrpc.newStub(cluster.leader().channel());
+            LeaseGrpc.LeaseStub leases = LeaseGrpc.newStub(recorder.target().channel());
             long leaseId = ClientLoad.call(
                             leases::leaseGrant,
                             LeaseGrantRequest.newBuilder().setTTL(LEASE_TTL_S).build())

@@ -106,12 +106,12 @@ final class SizeExperiments {
                 new BenchCase.OpenLoop(WATCHED_PUTS_PER_SECOND),
                 BenchPlan.VALUE_BYTES);
         return new Experiment(List.of(benchCase), Experiment.WARM_CLUSTER, (cluster, recorder) -> {
-            BenchMember leader = cluster.leader();
+            BenchMember member = recorder.target();
             Semaphore received = new Semaphore(0);
-            List<StreamObserver<WatchRequest>> streams = createWatchers(leader, count, received);
+            List<StreamObserver<WatchRequest>> streams = createWatchers(member, count, received);
             await(received, count);
             CaseRecorder.Load puts =
-                    RequestExperiments.load(leader, PreparedRequest.puts(BenchPlan.VALUE_BYTES), benchCase.load());
+                    RequestExperiments.load(member, PreparedRequest.puts(BenchPlan.VALUE_BYTES), benchCase.load());
             recorder.recordWarmLoad(benchCase, 0, (warmUpNs, measureNs) -> {
                 LoadResult result = puts.run(warmUpNs, measureNs);
                 await(received, (int) (result.totalOk() * count / PreparedRequest.KEY_COUNT));
@@ -152,9 +152,9 @@ final class SizeExperiments {
         BenchCase benchCase = Experiment.caseWithoutLoad("leases-" + count, "leases");
         int ttlRangeS = Math.max(1, count / 2000);
         return new Experiment(List.of(benchCase), Experiment.WARM_CLUSTER, (cluster, recorder) -> {
-            BenchMember leader = cluster.leader();
-            LeaseGrpc.LeaseStub leases = LeaseGrpc.newStub(leader.channel());
-            KVGrpc.KVStub keys = KVGrpc.newStub(leader.channel());
+            BenchMember member = recorder.target();
+            LeaseGrpc.LeaseStub leases = LeaseGrpc.newStub(member.channel());
+            KVGrpc.KVStub keys = KVGrpc.newStub(member.channel());
             recorder.recordUsage(benchCase, () -> {
                 ClientLoad.runCounted(
                         100,
@@ -170,7 +170,7 @@ final class SizeExperiments {
                                                 .setKey(ByteString.copyFromUtf8("leased/" + number))
                                                 .setLease(lease.getID())
                                                 .build())));
-                awaitExpiry(leader, 60 + 2 * count / REVOKES_PER_SECOND);
+                awaitExpiry(member, 60 + 2 * count / REVOKES_PER_SECOND);
             });
         });
     }

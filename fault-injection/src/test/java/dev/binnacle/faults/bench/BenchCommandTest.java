@@ -3,6 +3,7 @@ package dev.binnacle.faults.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.cli.Main;
+import dev.binnacle.local.Shell;
 import dev.binnacle.reports.compare.MeasurementTable;
 import dev.binnacle.reports.run.BenchCase;
 import dev.binnacle.reports.run.Measurement;
@@ -13,7 +14,9 @@ import dev.binnacle.reports.run.ValidatorResult;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +49,10 @@ class BenchCommandTest {
                 "--go-client=missing | create it with fault-injection/go-client/build",
                 "--sync-ms=-1 | must be between 0 and 500",
                 "--round-trip-ms=NaN | must be between 0 and 500",
+                "--members=2 | --members must be between 3 and 9",
+                "--metrics=p50 | is an unknown metric; expected one of [perSecond, p50Us",
+                "--metrics=otherCores | otherCores is a condition of the measurement",
+                "--metrics=p50Us | name a baseline with --previous or --against",
                 "--fast | Unknown option: '--fast'",
             })
     void an_invalid_option_is_reported_before_anything_is_measured(String argument, String message) {
@@ -57,6 +64,47 @@ class BenchCommandTest {
     void an_invalid_accepted_run_is_reported_at_once() {
         assertThat(bench("--against", directory.toString())).isEqualTo(3);
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("is not a run directory: it has no run.json");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"put-1x1|pods, pods", "(put|rnage)-1x1, rnage-1x1", "start|put-(1x1|2x2)|stm, put-2x2"})
+    void a_named_case_that_is_not_offered_is_refused(String cases, String missing) {
+        assertThat(bench("--cases", cases)).isEqualTo(3);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("--cases " + missing + " matches none of");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"(put|range)-(1x1|1x1-busy), 3", "put-1x1(-busy|-calm)?, 2", "s[t|]m|((idle)), 2", "(?i)STM|IDLE, 2"})
+    void a_pattern_selects_what_its_regular_expression_matches(String cases, int count) {
+        assertThat(new CasePattern(cases).select(CASES)).hasSize(count);
+    }
+
+    @Test
+    void a_named_case_that_another_store_cannot_run_is_refused() throws Exception {
+        Path store = Files.writeString(directory.resolve("one.store"), "name one\nstart true {client}\n");
+
+        assertThat(bench("--store", store.toString(), "--cases", "range-1x1|failover"))
+                .isEqualTo(3);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("do not allow the cases failover", "--cases");
+    }
+
+    @Test
+    void each_edit_of_a_checkout_has_a_name_of_its_own() throws Exception {
+        Path source = Files.writeString(
+                Files.createDirectory(directory.resolve("impl")).resolve("A.java"), "a");
+        Shell.script(
+                "cd " + Shell.quote(directory.toString())
+                        + "; git init -q; git add .; git -c user.name=a -c user.email=a@a -c commit.gpgsign=false commit -qm a");
+        String unchanged = BenchEnvironment.commit(directory);
+
+        Files.writeString(directory.resolve("summary.md"), "is no source");
+        assertThat(BenchEnvironment.commit(directory)).isEqualTo(unchanged).matches("[0-9a-f]+");
+        List<String> names = new ArrayList<>();
+        for (Path file : List.of(source, source, source.resolveSibling("B.java"))) {
+            Files.writeString(file, "edit " + names.size());
+            names.add(BenchEnvironment.commit(directory));
+        }
+        assertThat(names).doesNotHaveDuplicates().allMatch(name -> name.startsWith(unchanged + "-edited-"));
     }
 
     @Test
@@ -128,7 +176,8 @@ class BenchCommandTest {
     @Test
     void the_clients_warm_up_beforehand_for_the_cases_that_begin_with_the_first_request() {
         assertThat(CASES)
-                .filteredOn(each -> new BenchPlan(List.of(each), 1, 1, List.of(), null).needsWarmClients())
+                .filteredOn(each ->
+                        new BenchPlan(List.of(each), 1, 1, List.of(), ClusterLayout.USUAL, null).needsWarmClients())
                 .extracting(BenchCase::name)
                 .containsExactly("kubernetes-first", "kubernetes-new-100");
     }
@@ -142,7 +191,8 @@ class BenchCommandTest {
 
     @Test
     void further_rounds_repeat_all_cases_that_share_a_cluster_with_an_undecided_one() {
-        BenchPlan plan = new BenchPlan(BenchPlan.casesOf(BenchPlan.Scope.QUICK, List.of()), 1, 1, List.of(), null);
+        BenchPlan plan = new BenchPlan(
+                BenchPlan.casesOf(BenchPlan.Scope.QUICK, List.of()), 1, 1, List.of(), ClusterLayout.USUAL, null);
 
         assertThat(plan.experimentsFor(List.of("failover")))
                 .flatMap(Experiment::cases)
@@ -156,7 +206,8 @@ class BenchCommandTest {
 
     @Test
     void a_system_has_all_warm_cases_in_one_turn_and_every_second_round_reverses_the_systems() {
-        BenchPlan plan = new BenchPlan(BenchPlan.casesOf(BenchPlan.Scope.QUICK, List.of()), 2, 1, List.of(), null);
+        BenchPlan plan = new BenchPlan(
+                BenchPlan.casesOf(BenchPlan.Scope.QUICK, List.of()), 2, 1, List.of(), ClusterLayout.USUAL, null);
         List<BenchSystem> systems = Stream.of("a", "b")
                 .map(name -> new BenchSystem(name, "1", List.of(name)))
                 .toList();

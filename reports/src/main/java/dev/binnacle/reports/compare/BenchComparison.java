@@ -24,6 +24,9 @@ public final class BenchComparison {
     /** The name of the system that is another build of Binnacle. It may be a different build in each run. */
     public static final String PREVIOUS = "previous";
 
+    /** The name of the validator that has the ratios to {@link #PREVIOUS}. */
+    public static final String PREVIOUS_VALIDATOR = "no-slower-than-previous";
+
     /** Metrics near the middle of the distribution; the extreme tail would need many more rounds. */
     public static final List<Metric> COMPARED_METRICS = List.of(
             Metric.PER_SECOND,
@@ -40,7 +43,9 @@ public final class BenchComparison {
 
     private final String name;
     private final Side current;
+    private final String baselineTitle;
     private final String baselineText;
+    private final Margins margins;
     private final List<Row> rows = new ArrayList<>();
     private final List<String> casesWithoutBaseline = new ArrayList<>();
 
@@ -54,37 +59,47 @@ public final class BenchComparison {
         }
 
         double median(String benchCase, Metric metric) {
-            return MedianRatio.median(MeasurementTable.of(run).rounds(system, benchCase, metric));
+            return Median.of(MeasurementTable.of(run).rounds(system, benchCase, metric));
         }
     }
 
-    private record Row(String benchCase, Metric metric, CostRatio ratio, double allowed, double before, double now) {
+    private record Row(String benchCase, Metric metric, CostRatio ratio, Margins margins, double before, double now) {
         RunVerdict verdict() {
-            return ratio.verdict(allowed);
+            return margins.decides(metric) ? ratio.verdict(margins.allowedRatio(metric)) : RunVerdict.NOT_APPLICABLE;
+        }
+
+        String verdictText() {
+            String allowed = String.format(Locale.ENGLISH, "%.2f", margins.allowedRatio(metric));
+            return switch (verdict()) {
+                case VALID -> "within " + allowed;
+                case INVALID -> "beyond " + allowed;
+                case UNKNOWN -> "undecided at " + allowed;
+                case NOT_APPLICABLE -> "does not decide";
+            };
         }
 
         Evidence evidence() {
-            String interval = Double.isFinite(ratio.high())
-                    ? String.format(Locale.ENGLISH, "%.2f to %.2f", ratio.low(), ratio.high())
-                    : "too few rounds for an interval";
-            String result = switch (verdict()) {
-                case VALID -> "within";
-                case INVALID -> "beyond";
-                default -> "undecided at";
-            };
             return Evidence.of(String.format(
-                            Locale.ENGLISH,
-                            "%s, %s: %.2f times the cost (%s), %s %.2f; the median went from %,.1f to %,.1f %s",
-                            benchCase,
-                            metric.label(),
-                            ratio.value(),
-                            interval,
-                            result,
-                            allowed,
-                            before,
-                            now,
-                            metric.unit())
-                    .strip());
+                    Locale.ENGLISH,
+                    "%s, %s: %s times the cost (%s), %s; the median went from %,.1f to %s",
+                    benchCase,
+                    metric.label(),
+                    ratio.valueText(),
+                    ratio.intervalText(),
+                    verdictText(),
+                    before,
+                    ResultTable.median(now, metric)));
+        }
+
+        List<String> cells() {
+            return List.of(
+                    benchCase,
+                    metric.toString(),
+                    ResultTable.median(now, metric),
+                    ResultTable.median(before, metric),
+                    ratio.valueText(),
+                    ratio.intervalText(),
+                    verdictText());
         }
     }
 
@@ -97,20 +112,22 @@ public final class BenchComparison {
             BiFunction<String, Metric, Optional<CostRatio>> ratios) {
         this.name = name;
         this.current = current;
+        this.baselineTitle = baseline.system.equals(PREVIOUS) ? PREVIOUS : "accepted";
         this.baselineText = baselineText;
+        this.margins = margins;
         for (BenchCase benchCase : current.run.run().activity().cases()) {
             String caseName = benchCase.name();
             if (!baseline.run.run().activity().cases().contains(benchCase)) {
                 casesWithoutBaseline.add(caseName);
                 continue;
             }
-            for (Metric metric : COMPARED_METRICS) {
+            for (Metric metric : margins.shownMetrics()) {
                 ratios.apply(caseName, metric)
                         .map(ratio -> new Row(
                                 caseName,
                                 metric,
                                 ratio,
-                                margins.allowedRatio(metric),
+                                margins,
                                 baseline.median(caseName, metric),
                                 current.median(caseName, metric)))
                         .ifPresent(rows::add);
@@ -125,14 +142,12 @@ public final class BenchComparison {
         }
         Side current = new Side(run, system);
         return Optional.of(new BenchComparison(
-                "no-slower-than-previous",
+                PREVIOUS_VALIDATOR,
                 current,
                 new Side(run, PREVIOUS),
                 "the previous build",
                 margins,
-                (benchCase, metric) -> Optional.of(current.costs(benchCase, metric, Optional.of(PREVIOUS)))
-                        .filter(ratios -> ratios.length > 0)
-                        .map(CostRatio::ofPairs)));
+                (benchCase, metric) -> MeasurementTable.of(run).costRatio(system, PREVIOUS, benchCase, metric)));
     }
 
     /** Compares the first system of a run, its subject, with an accepted run, and then the others that both have. */
@@ -220,7 +235,18 @@ public final class BenchComparison {
     }
 
     private RunVerdict verdict() {
-        return RunVerdict.worst(rows.stream().map(Row::verdict).toList());
+        RunVerdict worst = RunVerdict.worst(rows.stream().map(Row::verdict).toList());
+        return worst == RunVerdict.VALID && !unmeasuredMetrics().isEmpty() ? RunVerdict.UNKNOWN : worst;
+    }
+
+    private List<Metric> unmeasuredMetrics() {
+        return margins.chosen().stream()
+                .filter(metric -> rows.stream().noneMatch(row -> row.metric() == metric))
+                .toList();
+    }
+
+    private Stream<Row> worstFirst() {
+        return rows.stream().sorted(Comparator.comparing(Row::verdict).reversed());
     }
 
     /** The evidence has every ratio, beginning with those that decide the verdict. */
@@ -228,11 +254,19 @@ public final class BenchComparison {
         String leftOut = casesWithoutBaseline.isEmpty()
                 ? ""
                 : " The accepted run lacks these cases: " + String.join(", ", casesWithoutBaseline) + ".";
-        return ValidatorResult.of(name, verdict(), summary() + leftOut, rows.size())
-                .withEvidence(rows.stream()
-                        .sorted(Comparator.comparing(Row::verdict).reversed())
-                        .map(Row::evidence)
-                        .toList());
+        return ValidatorResult.of(name, verdict(), summary() + leftOut, decidingCount())
+                .withEvidence(worstFirst().map(Row::evidence).toList());
+    }
+
+    /** The evidence of {@link #result} as a table. */
+    public ResultTable table() {
+        return new ResultTable(
+                List.of("case", "median of", current.system, baselineTitle, "cost ratio", "interval", "verdict"),
+                worstFirst().map(Row::cells).toList());
+    }
+
+    private long decidingCount() {
+        return rows.stream().filter(row -> margins.decides(row.metric())).count();
     }
 
     private String summary() {
@@ -240,8 +274,12 @@ public final class BenchComparison {
             return "The runs have no case and metric in common for " + current.system + ".";
         }
         RunVerdict verdict = verdict();
+        if (verdict != RunVerdict.INVALID && !unmeasuredMetrics().isEmpty()) {
+            return "Not judged: " + unmeasuredMetrics() + ", which no compared case has measured for " + current.system
+                    + ". Change --metrics or --cases.";
+        }
         long count = rows.stream().filter(row -> row.verdict() == verdict).count();
-        String metrics = " in " + count + " of " + rows.size() + " metrics";
+        String metrics = " in " + count + " of " + decidingCount() + " metrics";
         return "Compared with " + baselineText + ", " + current.system
                 + switch (verdict) {
                     case VALID -> " is within the margin" + metrics + ".";

@@ -2,6 +2,7 @@ package dev.binnacle.reports.compare;
 
 import dev.binnacle.reports.run.RunVerdict;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.stream.IntStream;
 
 /**
@@ -9,7 +10,7 @@ import java.util.stream.IntStream;
  * logarithms, with the bounds of Wilcoxon's exact rank tests. So they assume no normal distribution, and a disturbed
  * round loses its weight as more rounds follow. With too few rounds, the interval reaches from 0 to infinity.
  */
-record CostRatio(double value, double low, double high) {
+public record CostRatio(double value, double low, double high) {
     /** The probability that the true factor is below the interval, and also that it is above. */
     static final double ERROR_PROBABILITY = 0.01;
 
@@ -38,7 +39,7 @@ record CostRatio(double value, double low, double high) {
         for (double tail = distribution[0]; tail <= ERROR_PROBABILITY; tail += distribution[rank]) {
             rank++;
         }
-        double median = MedianRatio.median(estimates);
+        double median = Median.of(estimates);
         return rank == 0
                 ? new CostRatio(median, 0, Double.POSITIVE_INFINITY)
                 : new CostRatio(median, estimates[rank - 1], estimates[estimates.length - rank]);
@@ -76,6 +77,18 @@ record CostRatio(double value, double low, double high) {
         for (int index = 0; index < values.length; index++) {
             sum[index + offset] += weight * values[index];
         }
+    }
+
+    public String valueText() {
+        return String.format(Locale.ENGLISH, "%.2f", value);
+    }
+
+    public boolean hasInterval() {
+        return Double.isFinite(high);
+    }
+
+    public String intervalText() {
+        return hasInterval() ? String.format(Locale.ENGLISH, "%.2f to %.2f", low, high) : "too few rounds";
     }
 
     /** The smaller of two factors. */

@@ -43,6 +43,13 @@ public record MeasurementTable(List<Measurement> all) {
                 .toArray();
     }
 
+    /** The cost of a system divided by that of another; empty unless they have a round in common. */
+    public Optional<CostRatio> costRatio(String system, String other, String benchCase, Metric metric) {
+        return Optional.of(costsRelativeTo(system, other, benchCase, metric))
+                .filter(ratios -> ratios.length > 0)
+                .map(CostRatio::ofPairs);
+    }
+
     private static double cost(double value, Metric metric) {
         double positive = Math.max(value, VALUE_MIN);
         return metric.betterWhen() == Metric.BetterWhen.HIGHER ? 1 / positive : positive;

@@ -3,15 +3,13 @@ package dev.binnacle.reports.compare;
 import dev.binnacle.reports.run.BenchCase;
 import dev.binnacle.reports.run.Metric;
 import dev.binnacle.reports.run.RunDirectory;
-import dev.binnacle.reports.run.TestedSystem;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The medians of a bench as a table of text, with the ratio of the first system to the second. */
+/** The medians of some systems of a bench, and the cost of the first one divided by that of each other one. */
 public final class MedianTable {
-    private static final String LABEL_FORMAT = "%-28s %-24s";
     private static final List<Metric> METRICS = Stream.concat(
                     BenchComparison.COMPARED_METRICS.stream(),
                     Stream.of(Metric.ADDED_ROUND_TRIP_US, Metric.ADDED_SYNC_US))
@@ -19,38 +17,33 @@ public final class MedianTable {
 
     private MedianTable() {}
 
-    public static List<String> lines(RunDirectory run) {
-        List<String> systems = run.run().environment().systems().stream()
-                .map(TestedSystem::name)
-                .toList();
+    public static ResultTable of(RunDirectory run, List<String> systems) {
+        List<String> titles = new ArrayList<>(List.of("case", "median of"));
+        titles.addAll(systems);
+        systems.stream().skip(1).forEach(other -> titles.addAll(List.of("cost ratio to " + other, "interval")));
         MeasurementTable measurements = MeasurementTable.of(run);
-        List<String> lines = new ArrayList<>();
-        lines.add(String.format(Locale.ROOT, LABEL_FORMAT, "case", "median of")
-                + String.format(Locale.ROOT, " %11s".repeat(systems.size()), systems.toArray()));
+        List<List<String>> rows = new ArrayList<>();
         for (BenchCase benchCase : run.run().activity().cases()) {
             for (Metric metric : METRICS) {
-                List<double[]> rounds = systems.stream()
-                        .map(system -> measurements.rounds(system, benchCase.name(), metric))
-                        .toList();
-                if (rounds.stream().allMatch(values -> values.length > 0)) {
-                    lines.add(line(
-                            benchCase,
-                            metric,
-                            rounds.stream().mapToDouble(MedianRatio::median).toArray()));
+                if (systems.stream().allMatch(each -> measurements.rounds(each, benchCase.name(), metric).length > 0)) {
+                    rows.add(row(measurements, systems, benchCase.name(), metric));
                 }
             }
         }
-        return lines;
+        return new ResultTable(titles, rows);
     }
 
-    private static String line(BenchCase benchCase, Metric metric, double[] medians) {
-        StringBuilder line = new StringBuilder(String.format(Locale.ROOT, LABEL_FORMAT, benchCase.name(), metric));
-        for (double median : medians) {
-            line.append(String.format(Locale.ENGLISH, " %,11.1f", median));
+    private static List<String> row(
+            MeasurementTable measurements, List<String> systems, String benchCase, Metric metric) {
+        List<String> cells = new ArrayList<>(List.of(benchCase, metric.toString()));
+        for (String system : systems) {
+            cells.add(ResultTable.median(Median.of(measurements.rounds(system, benchCase, metric)), metric));
         }
-        if (medians.length > 1 && medians[1] > 0) {
-            line.append(String.format(Locale.ENGLISH, " %6.2fx", medians[0] / medians[1]));
+        for (String other : systems.subList(1, systems.size())) {
+            Optional<CostRatio> ratio = measurements.costRatio(systems.get(0), other, benchCase, metric);
+            cells.add(ratio.map(CostRatio::valueText).orElse(""));
+            cells.add(ratio.map(CostRatio::intervalText).orElse(""));
         }
-        return line.toString();
+        return cells;
     }
 }

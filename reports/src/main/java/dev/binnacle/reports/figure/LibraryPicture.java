@@ -1,8 +1,8 @@
 package dev.binnacle.reports.figure;
 
-import static dev.binnacle.reports.figure.BenchFigure.median;
 import static dev.binnacle.reports.figure.LibraryResults.measure;
 
+import dev.binnacle.reports.compare.Median;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -61,8 +61,8 @@ final class LibraryPicture {
         for (int count : LibraryResults.IN_FLIGHT_COUNTS) {
             List<Double> perSecond = results.rounds(subject, measure(sizeBytes, count, "perSecond"));
             List<Double> p99Ms = results.rounds(subject, measure(sizeBytes, count, "p99Ms"));
-            if (!perSecond.isEmpty() && !p99Ms.isEmpty() && median(perSecond) > 0 && median(p99Ms) > 0) {
-                points.add(new Point(median(perSecond), median(p99Ms)));
+            if (!perSecond.isEmpty() && !p99Ms.isEmpty() && Median.of(perSecond) > 0 && Median.of(p99Ms) > 0) {
+                points.add(new Point(Median.of(perSecond), Median.of(p99Ms)));
             }
         }
         return points;

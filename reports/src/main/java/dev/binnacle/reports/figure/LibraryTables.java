@@ -1,10 +1,10 @@
 package dev.binnacle.reports.figure;
 
-import static dev.binnacle.reports.figure.BenchFigure.median;
 import static dev.binnacle.reports.figure.LibraryResults.DISK;
 import static dev.binnacle.reports.figure.LibraryResults.RAFT;
 import static dev.binnacle.reports.figure.LibraryResults.measure;
 
+import dev.binnacle.reports.compare.Median;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -92,7 +92,7 @@ final class LibraryTables {
             problems.add(subject + " has not finished all rounds");
             return FAILED;
         }
-        return Markdown.number(median(rounds));
+        return Markdown.number(Median.of(rounds));
     }
 
     /** Empty also if a library lacks rounds, because that one might have been the best. */
@@ -105,7 +105,7 @@ final class LibraryTables {
     }
 
     private double merit(String subject, String measure) {
-        double median = median(results.rounds(subject, measure));
+        double median = Median.of(results.rounds(subject, measure));
         return measure.endsWith(RATE) ? median : -median;
     }
 
@@ -116,7 +116,7 @@ final class LibraryTables {
             return List.of("none", "none");
         }
         List<Double> other = results.rounds(best.get(), measure);
-        double ratio = median(own) / median(other);
+        double ratio = Median.of(own) / Median.of(other);
         String text = Double.isFinite(ratio) ? Markdown.number(ratio) : "none";
         boolean isBehind = merit(RAFT, measure) < merit(best.get(), measure);
         return List.of(isBehind ? "**" + text + "**" : text, RatioRange.of(own, other));

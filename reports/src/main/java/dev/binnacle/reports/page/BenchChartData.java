@@ -1,7 +1,7 @@
 package dev.binnacle.reports.page;
 
 import dev.binnacle.reports.compare.MeasurementTable;
-import dev.binnacle.reports.compare.MedianRatio;
+import dev.binnacle.reports.compare.Median;
 import dev.binnacle.reports.run.BenchCase;
 import dev.binnacle.reports.run.LatencyHistogram;
 import dev.binnacle.reports.run.Metric;
@@ -69,7 +69,7 @@ final class BenchChartData {
         List<@Nullable Double> column = new ArrayList<>();
         for (String benchCase : cases.values()) {
             double[] rounds = measurements.rounds(system, benchCase, metric);
-            column.add(rounds.length == 0 ? null : (Double) MedianRatio.median(rounds));
+            column.add(rounds.length == 0 ? null : (Double) Median.of(rounds));
         }
         return column;
     }

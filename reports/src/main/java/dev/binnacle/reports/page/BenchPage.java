@@ -97,9 +97,9 @@ final class BenchPage {
         String first = Html.text(run.environment().systems().get(0).name());
         String note =
                 "<p class=\"note\">Medians over the rounds. A dot is a round, the line is the median; rows are scaled from 0 to "
-                        + "their largest value. The last column is the ratio to " + first
-                        + " with its 95 % confidence interval: green if " + first
-                        + " is significantly better, red if it is worse.</p>\n";
+                        + "their largest value. A ratio, here or under the verdicts, is the cost of " + first
+                        + " divided by the other cost, so above 1 is worse. From seven rounds on, it has a 98 % confidence"
+                        + " interval, and a colour if that excludes 1.</p>\n";
         return Html.section(
                 "figures",
                 "Comparison",

@@ -1,7 +1,7 @@
 package dev.binnacle.reports.page;
 
 import dev.binnacle.reports.compare.MeasurementTable;
-import dev.binnacle.reports.compare.MedianRatio;
+import dev.binnacle.reports.compare.Median;
 import dev.binnacle.reports.json.JsonText;
 import dev.binnacle.reports.run.BenchCase;
 import dev.binnacle.reports.run.FaultPlan;
@@ -79,7 +79,7 @@ final class MachineReadableReport {
                 for (Metric metric : Metric.values()) {
                     double[] rounds = measurements.rounds(system.name(), benchCase.name(), metric);
                     if (rounds.length > 0) {
-                        metrics.put(metric.toString(), MedianRatio.median(rounds));
+                        metrics.put(metric.toString(), Median.of(rounds));
                     }
                 }
                 if (!metrics.isEmpty()) {

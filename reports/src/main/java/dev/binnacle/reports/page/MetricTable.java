@@ -1,7 +1,9 @@
 package dev.binnacle.reports.page;
 
+import dev.binnacle.reports.compare.BenchComparison;
+import dev.binnacle.reports.compare.CostRatio;
 import dev.binnacle.reports.compare.MeasurementTable;
-import dev.binnacle.reports.compare.MedianRatio;
+import dev.binnacle.reports.compare.Median;
 import dev.binnacle.reports.run.BenchCase;
 import dev.binnacle.reports.run.Metric;
 import dev.binnacle.reports.run.Metric.BetterWhen;
@@ -14,17 +16,24 @@ import java.util.Locale;
 
 /** A table of one metric for all cases: the medians, their ratios, and a chart with a dot for each round. */
 final class MetricTable {
-    /** The minimum number of rounds for a meaningful confidence interval. */
-    private static final int ROUNDS_FOR_INTERVAL_MIN = 3;
-
     private final List<BenchCase> cases;
     private final List<String> systems;
+
+    /** The systems to which the first one has a ratio here. A verdict on the page has those to the previous build. */
+    private final List<String> baselines;
+
     private final MeasurementTable measurements;
 
     MetricTable(RunDirectory directory) {
         this.cases = directory.run().activity().cases();
         this.systems = directory.run().environment().systems().stream()
                 .map(TestedSystem::name)
+                .toList();
+        boolean isPreviousJudged = directory.run().validators().stream()
+                .anyMatch(each -> each.name().equals(BenchComparison.PREVIOUS_VALIDATOR));
+        this.baselines = systems.stream()
+                .skip(1)
+                .filter(system -> !(isPreviousJudged && system.equals(BenchComparison.PREVIOUS)))
                 .toList();
         this.measurements = MeasurementTable.of(directory);
     }
@@ -37,7 +46,7 @@ final class MetricTable {
         List<String> titles = new ArrayList<>(List.of("case"));
         systems.forEach(system -> titles.add("#" + system));
         titles.add("");
-        systems.stream().skip(1).forEach(system -> titles.add("#" + system + " / " + systems.get(0)));
+        baselines.forEach(system -> titles.add("#cost ratio to " + system));
         StringBuilder rows = new StringBuilder();
         for (BenchCase benchCase : cases) {
             List<double[]> rounds = systems.stream()
@@ -62,39 +71,32 @@ final class MetricTable {
         for (int system = 0; system < systems.size(); system++) {
             double[] values = rounds.get(system);
             row.append(Html.cell(
-                    "number",
-                    systems.get(system),
-                    values.length == 0 ? "" : value(metric, MedianRatio.median(values))));
+                    "number", systems.get(system), values.length == 0 ? "" : value(metric, Median.of(values))));
         }
         row.append("<td class=\"strip wide\">")
                 .append(roundsChart(metric, rounds))
                 .append("</td>");
-        for (int system = 1; system < systems.size(); system++) {
-            row.append(Html.cell("number", "ratio", ratio(metric, rounds.get(system), rounds.get(0))));
+        for (String baseline : baselines) {
+            String ratio = measurements
+                    .costRatio(systems.get(0), baseline, benchCase.name(), metric)
+                    .filter(each -> metric.betterWhen() != BetterWhen.NOT_COMPARED)
+                    .map(MetricTable::ratio)
+                    .orElse("");
+            row.append(Html.cell("number", "ratio", ratio));
         }
         return row.append("</tr>\n").toString();
     }
 
-    private static String ratio(Metric metric, double[] other, double[] first) {
-        if (other.length == 0 || first.length == 0 || MedianRatio.median(first) == 0) {
-            return "";
-        }
-        MedianRatio ratio = MedianRatio.of(other, first);
-        if (Math.min(other.length, first.length) < ROUNDS_FOR_INTERVAL_MIN) {
-            return String.format(Locale.ENGLISH, "%.2f", ratio.value());
+    private static String ratio(CostRatio ratio) {
+        if (!ratio.hasInterval()) {
+            return ratio.valueText();
         }
         String cssClass = "";
-        if (metric.betterWhen() != BetterWhen.NOT_COMPARED && (ratio.low() > 1 || ratio.high() < 1)) {
-            boolean isFirstBetter = ratio.low() > 1 == (metric.betterWhen() == BetterWhen.LOWER);
-            cssClass = isFirstBetter ? "better" : "worse";
+        if (ratio.low() > 1 || ratio.high() < 1) {
+            cssClass = ratio.high() < 1 ? "better" : "worse";
         }
-        return String.format(
-                Locale.ENGLISH,
-                "<span class=\"%s\">%.2f</span> <span class=\"soft\">[%.2f, %.2f]</span>",
-                cssClass,
-                ratio.value(),
-                ratio.low(),
-                ratio.high());
+        return "<span class=\"" + cssClass + "\">" + ratio.valueText() + "</span> <span class=\"soft\">("
+                + ratio.intervalText() + ")</span>";
     }
 
     static String value(Metric metric, double value) {
@@ -125,7 +127,7 @@ final class MetricTable {
                         value(metric, values[round])));
             }
             if (values.length > 0) {
-                double median = percentage(MedianRatio.median(values), largest);
+                double median = percentage(Median.of(values), largest);
                 svg.append(String.format(
                         Locale.ROOT,
                         "<line x1=\"%.2f%%\" x2=\"%.2f%%\" y1=\"%d\" y2=\"%d\" stroke=\"%s\" stroke-width=\"2.5\"/>",

@@ -2,7 +2,7 @@ package dev.binnacle.reports.page;
 
 import dev.binnacle.reports.compare.BenchComparison;
 import dev.binnacle.reports.compare.MeasurementTable;
-import dev.binnacle.reports.compare.MedianRatio;
+import dev.binnacle.reports.compare.Median;
 import dev.binnacle.reports.run.Activity;
 import dev.binnacle.reports.run.BenchCase;
 import dev.binnacle.reports.run.Metric;
@@ -52,7 +52,7 @@ final class Trends {
             for (String benchCase : cases) {
                 add(benchCase + " · " + metric.label(), metric.unit(), (run, system) -> {
                     double[] rounds = MeasurementTable.of(run).rounds(system, benchCase, metric);
-                    return rounds.length == 0 ? null : (Double) MedianRatio.median(rounds);
+                    return rounds.length == 0 ? null : (Double) Median.of(rounds);
                 });
             }
         }

@@ -1,5 +1,7 @@
 package dev.binnacle.reports.run;
 
+import java.util.Arrays;
+
 /** The metrics of a bench with their names in the file format. */
 public enum Metric {
     PER_SECOND("perSecond", "throughput", "/s", BetterWhen.HIGHER),
@@ -42,6 +44,15 @@ public enum Metric {
         this.label = label;
         this.unit = unit;
         this.betterWhen = betterWhen;
+    }
+
+    /** Finds a metric by its name in the file. */
+    public static Metric named(String name) {
+        return Arrays.stream(values())
+                .filter(each -> each.fieldName.equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "\"" + name + "\" is an unknown metric; expected one of " + Arrays.toString(values())));
     }
 
     /** The name in reports. */

@@ -64,6 +64,39 @@ class BenchComparisonTest {
     }
 
     @Test
+    void only_the_chosen_metrics_decide_and_the_others_are_shown() throws Exception {
+        ValidatorResult validator = compare(bench(1, 1), bench(2, 2), new Margins(0.25, 0.25, List.of(Metric.RSS_MIB)));
+
+        assertThat(validator.verdict()).isEqualTo(RunVerdict.VALID);
+        assertThat(validator.summary()).contains("in 10 of 10 metrics");
+        assertThat(validator.details()).anyMatch(text -> text.matches("failover, .*does not decide.*"));
+    }
+
+    @Test
+    void a_chosen_metric_that_no_case_has_is_unknown() throws Exception {
+        Margins margins = new Margins(0.25, 0.25, List.of(Metric.RSS_MIB, Metric.CPU_MS));
+
+        ValidatorResult validator = compare(bench(1, 1), bench(2, 1), margins);
+
+        assertThat(validator.verdict()).isEqualTo(RunVerdict.UNKNOWN);
+        assertThat(validator.summary()).contains("Not judged: [cpuMs]", "--metrics");
+    }
+
+    @Test
+    void the_table_of_two_builds_has_each_result_once_as_the_verdict_has_it() throws Exception {
+        BenchComparison comparison = BenchComparison.withPrevious(
+                        withEtcdAsPrevious(bench(1, 2), 1), "binnacle", MARGIN)
+                .orElseThrow();
+
+        List<List<String>> rows = comparison.table().rows();
+
+        assertThat(rows).map(row -> row.get(6)).containsOnly("beyond 1.25");
+        assertThat(rows).map(row -> row.get(0)).containsExactly("start", "failover");
+        assertThat(comparison.result().details().get(0))
+                .contains(rows.get(0).get(4) + " times the cost (" + rows.get(0).get(5) + ")");
+    }
+
+    @Test
     void a_slower_machine_is_no_regression() throws Exception {
         RunDirectory slowMachine = changed(bench(2, 1), metric -> true, value -> value * 3);
 

@@ -104,6 +104,17 @@ class MarkdownPageTest {
     }
 
     @Test
+    void a_bench_of_two_builds_has_the_ratio_and_the_interval_of_its_verdict() throws Exception {
+        addBench("previous", "put", 1, 250, 250, 250, 250, 250, 250, 400);
+
+        update("bench\nput p99Us p99");
+
+        assertThat(Files.readString(page()))
+                .contains("| measure | Binnacle | previous | cost ratio | interval | rounds |")
+                .contains("| p99 | 250 µs | 500 µs | 0.50 | 0.50 to 0.80 | 7 |", "The builds are binnacle 0.1.0");
+    }
+
+    @Test
     void of_several_cases_the_least_favourable_one_is_shown() throws Exception {
         addBench("put", 1, 50);
         addBench("go", 2, 400);
@@ -226,12 +237,16 @@ class MarkdownPageTest {
     }
 
     private void addBench(String benchCase, long startedSeconds, double... binnacleP99Us) {
+        addBench("etcd", benchCase, startedSeconds, binnacleP99Us);
+    }
+
+    private void addBench(String other, String benchCase, long startedSeconds, double... binnacleP99Us) {
         List<Measurement> measurements = new ArrayList<>();
         TimeInterval interval = new TimeInterval(0, 1);
         for (int round = 1; round <= binnacleP99Us.length; round++) {
             measurements.add(new Measurement(
                     "binnacle", benchCase, round, interval, Map.of(Metric.P99_US, binnacleP99Us[round - 1])));
-            measurements.add(new Measurement("etcd", benchCase, round, interval, Map.of(Metric.P99_US, 500.0)));
+            measurements.add(new Measurement(other, benchCase, round, interval, Map.of(Metric.P99_US, 500.0)));
         }
         RunSummary run = new RunSummary(
                 new RunIdentity(RunIdentity.RunKind.BENCH, "id", "", null),

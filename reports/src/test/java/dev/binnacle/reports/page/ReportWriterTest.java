@@ -96,7 +96,7 @@ class ReportWriterTest {
                         "id=\"curve-put\"",
                         "<td class=\"name\" data-label=\"\">put-100x10</td>")
                 .contains(
-                        "etcd / binnacle",
+                        "cost ratio to etcd",
                         "CPU per request",
                         "failover",
                         "\"offered\":[500,1000,2000,4000,8000,12000]");
