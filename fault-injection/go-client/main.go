@@ -6,6 +6,7 @@ package main
 import (
 	"bytes"
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"log"
@@ -17,6 +18,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	etcd "go.etcd.io/etcd/client/v3"
 )
 
@@ -30,6 +32,7 @@ var (
 	duration        = flag.Duration("duration", 90*time.Second, "duration of the load")
 	listInterval    = flag.Duration("list", 15*time.Second, "time between two lists")
 	compacts        = flag.Bool("compact", false, "compact the whole history when the load begins")
+	compactInterval = flag.Duration("compact-every", 0, "time between two compactions, which keep the revisions of that time")
 	supersededCount = flag.Int("supersede", 0, "records that the fill leaves to the next compaction")
 	isCached        = flag.Bool("cached", false, "read as with ConsistentGetFromCache, and watch without previous values")
 	fills           = flag.Bool("fill", false, "write all objects first")
@@ -43,7 +46,11 @@ const (
 	// Below etcd's limit of 128 operations.
 	putsPerTransaction = 100
 	// For the fill, and for the requests that are pending at the end of the load.
-	extraTime = 10 * time.Minute
+	extraTime = 30 * time.Minute
+	// Kubernetes creates each object with a request of its own. Beyond this number, objects share one to save time.
+	fillRequestCountMax = 50_000
+	// On a small machine, writing gigabytes can make a store time out now and then.
+	fillAttemptCount = 10
 )
 
 var started = time.Now()
@@ -70,13 +77,31 @@ func require(what string, err error) {
 	}
 }
 
+// write sends puts that are not measured, and that may take effect twice. It returns their revision.
+func write(ctx context.Context, client *etcd.Client, puts []etcd.Op) int64 {
+	for attempt := 1; ; attempt++ {
+		response, err := client.Txn(ctx).Then(puts...).Commit()
+		if err == nil {
+			return response.Header.Revision
+		}
+		if attempt == fillAttemptCount {
+			require("the fill", err)
+		}
+	}
+}
+
 func fill(ctx context.Context, servers []*apiServer) {
 	var writers sync.WaitGroup
-	for writer := range fillWriterCount {
+	batchCount := min(putsPerTransaction, max(1, *objectCount/fillRequestCountMax))
+	writerCount := fillWriterCount / batchCount
+	for writer := range writerCount {
 		writers.Go(func() {
-			for object := writer; object < *objectCount; object += fillWriterCount {
-				_, err := servers[writer%len(servers)].client.Put(ctx, keyOf(object), newValue(0))
-				require("the fill", err)
+			for first := writer * batchCount; first < *objectCount; first += writerCount * batchCount {
+				var puts []etcd.Op
+				for object := first; object < min(first+batchCount, *objectCount); object++ {
+					puts = append(puts, etcd.OpPut(keyOf(object), newValue(0)))
+				}
+				write(ctx, servers[writer%len(servers)].client, puts)
 			}
 		})
 	}
@@ -101,8 +126,7 @@ func supersede(ctx context.Context, servers []*apiServer, count int) {
 					key := randomKey()
 					puts[key] = etcd.OpPut(key, newValue(0))
 				}
-				_, err := server.client.Txn(ctx).Then(slices.Collect(maps.Values(puts))...).Commit()
-				require("the fill", err)
+				write(ctx, server.client, slices.Collect(maps.Values(puts)))
 			}
 		})
 	}
@@ -111,9 +135,12 @@ func supersede(ctx context.Context, servers []*apiServer, count int) {
 
 func load(ctx context.Context, servers []*apiServer) {
 	var requests sync.WaitGroup
-	var runningLists atomic.Int32
+	var isListing, hasFailedUpdate atomic.Bool
+	var compactionError atomic.Pointer[error]
+	keptFrom := servers[0].watched.current()
 	interval := time.Second / time.Duration(*rate)
 	stepsPerList := max(1, int(*listInterval/interval))
+	stepsPerCompaction := int(*compactInterval / interval)
 	if *compacts {
 		revision := servers[0].watched.current()
 		requests.Go(func() { require("the compaction", servers[0].compact(ctx, revision)) })
@@ -122,24 +149,39 @@ func load(ctx context.Context, servers []*apiServer) {
 	for step := range int(*duration / interval) {
 		due, server := first+time.Duration(step)*interval, servers[step%len(servers)]
 		time.Sleep(due - now())
-		isBetweenLists := runningLists.Load() == 0
+		isBetweenLists := !isListing.Load()
 		requests.Go(func() {
 			err := server.update(ctx, due)
 			record("updates", due, err)
+			if err != nil {
+				hasFailedUpdate.Store(true)
+			}
 			if isBetweenLists {
 				record("between", due, err)
 			}
 		})
 		requests.Go(func() { record("reads", due, server.read(ctx)) })
-		if step%stepsPerList == stepsPerList/2 {
-			runningLists.Add(1)
+		if step%stepsPerList == stepsPerList/2 && isListing.CompareAndSwap(false, true) {
 			requests.Go(func() {
-				defer runningLists.Add(-1)
+				defer isListing.Store(false)
 				record("lists", due, servers[step/stepsPerList%len(servers)].list(ctx))
+			})
+		}
+		if stepsPerCompaction > 0 && (step+1)%stepsPerCompaction == 0 && servers[0].watched.current() > keptFrom {
+			revision := keptFrom
+			keptFrom = servers[0].watched.current()
+			requests.Go(func() {
+				if err := servers[0].compact(ctx, revision); err != nil && !errors.Is(err, rpctypes.ErrCompacted) {
+					compactionError.Store(&err)
+				}
 			})
 		}
 	}
 	requests.Wait()
+	// A store that fails updates is overloaded, which is a result. It may then fail a compaction too.
+	if err := compactionError.Load(); err != nil && !hasFailedUpdate.Load() {
+		require("a compaction", *err)
+	}
 }
 
 func main() {

@@ -40,7 +40,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -109,7 +108,8 @@ public final class BenchCommand extends Subcommand {
     @Option(
             names = "--go-client",
             paramLabel = "FILE",
-            description = "also load a large cluster with this build of fault-injection/go-client (cases: go-.*)")
+            description =
+                    "also load a large cluster with this build of fault-injection/go-client (cases: go-.*, large-.*)")
     private @Nullable Path goClient;
 
     @Option(
@@ -281,6 +281,10 @@ public final class BenchCommand extends Subcommand {
         requireDelayedSyncs(plan);
         Path checkout = Checkout.root();
         List<BenchSystem> benchSystems = systems(plan.store(), checkout);
+        if (goClient == null
+                && plan.cases().stream().anyMatch(each -> each.name().matches(GoClient.CASES))) {
+            goClient().build(checkout);
+        }
         Instant started = Instant.now();
         String id = "bench-"
                 + DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss", Locale.ROOT)
@@ -400,7 +404,7 @@ public final class BenchCommand extends Subcommand {
                 store);
     }
 
-    private List<Experiment> externalExperiments() {
+    private List<Experiment> externalExperiments() throws IOException {
         if (apiServer != null && !(Files.isRegularFile(apiServer) && Files.isExecutable(apiServer))) {
             throw new IllegalArgumentException("--kube-apiserver: " + apiServer
                     + " cannot be executed; name the program kube-apiserver of a Kubernetes release");
@@ -413,11 +417,26 @@ public final class BenchCommand extends Subcommand {
             throw new IllegalArgumentException("--go-client: " + goClient
                     + " cannot be executed; create it with fault-injection/go-client/build FILE");
         }
-        Delays delays = delays();
-        return Stream.concat(
-                        Stream.ofNullable(apiServer).map(PodCreation::through),
-                        Stream.ofNullable(goClient).flatMap(program -> GoClient.experiments(program, delays)))
-                .toList();
+        GoClient client = goClient();
+        List<Experiment> experiments = new ArrayList<>();
+        if (scope() != BenchPlan.Scope.QUICK) {
+            if (goClient != null || new CasePattern(cases).namesCases()) {
+                ApiServerLoad.compactingOften(client).forEach(experiments::add);
+            } else if (storeFile == null) {
+                notJudged.add("the cases large-.*, which need Go and run if --cases names them");
+            }
+        }
+        if (apiServer != null) {
+            experiments.add(PodCreation.through(apiServer));
+        }
+        if (goClient != null) {
+            ApiServerLoad.experiments(client, delays()).forEach(experiments::add);
+        }
+        return experiments;
+    }
+
+    private GoClient goClient() throws IOException {
+        return goClient == null ? GoClient.of(Checkout.root()) : new GoClient(goClient);
     }
 
     private BenchPlan.Scope scope() {

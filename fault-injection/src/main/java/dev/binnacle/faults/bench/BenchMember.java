@@ -67,8 +67,7 @@ final class BenchMember implements AutoCloseable {
         this.channel = newChannel();
     }
 
-    /** A further connection, which the caller closes. */
-    ManagedChannel newChannel() throws IOException {
+    private ManagedChannel newChannel() throws IOException {
         NettyChannelBuilder builder = NettyChannelBuilder.forAddress("127.0.0.1", address.clientPort());
         return (address.tls == null ? builder.usePlaintext() : builder.sslContext(clientContext(address.tls)))
                 .maxInboundMessageSize(Integer.MAX_VALUE)

@@ -73,7 +73,7 @@ record BenchPlan(
         }
         return store.api().isKubernetes()
                 ? benchCase.name().matches("(range|kubernetes|start|idle).*")
-                : !benchCase.name().matches("large-.*|go-.*|pods.*|first-health|first-json|objects-.*");
+                : !benchCase.name().matches(GoClient.CASES + "|pods.*|first-health|first-json|objects-.*");
     }
 
     /** Whether a case measures Kubernetes' traffic from the first request on, and so has no warm-up of its own. */
@@ -112,8 +112,6 @@ record BenchPlan(
         experiments.add(LifecycleExperiments.startAndFailover());
         if (scope != Scope.QUICK) {
             experiments.addAll(List.of(
-                    LargeCluster.of(50_000),
-                    LargeCluster.of(500_000),
                     KubernetesTraffic.updates(),
                     KubernetesTraffic.calmStart(),
                     RollingRestart.underLoad(),

@@ -7,6 +7,7 @@ import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.RangeResponse;
 import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.TxnRequest;
+import dev.binnacle.faults.neighbour.KeyRequests;
 
 /** Parts of the requests that experiments send. */
 final class BenchRequests {
@@ -44,13 +45,6 @@ final class BenchRequests {
 
     /** Kubernetes' update of a key that has this revision; 0 creates the key. */
     static TxnRequest swap(String key, long revision, ByteString value) {
-        return TxnRequest.newBuilder()
-                .addCompare(Compare.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(key))
-                        .setTarget(Compare.CompareTarget.MOD)
-                        .setModRevision(revision))
-                .addSuccess(put(key, value))
-                .addFailure(RequestOp.newBuilder().setRequestRange(get(key)))
-                .build();
+        return KeyRequests.ifUnchanged(ByteString.copyFromUtf8(key), revision, put(key, value));
     }
 }

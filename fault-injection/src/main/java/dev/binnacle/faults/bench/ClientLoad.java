@@ -14,7 +14,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
-import java.util.function.Supplier;
 import org.HdrHistogram.ConcurrentHistogram;
 import org.HdrHistogram.Histogram;
 
@@ -91,13 +90,6 @@ final class ClientLoad {
         CompletableFuture<R> response = new CompletableFuture<>();
         method.accept(request, observer(response::complete, response::completeExceptionally));
         return response;
-    }
-
-    /** Repeats a request that is not measured, and that may take effect twice. The last failure counts. */
-    static <R> CompletableFuture<R> withAttempts(int attemptCount, Supplier<CompletableFuture<R>> request) {
-        return attemptCount == 1
-                ? request.get()
-                : request.get().exceptionallyCompose(failure -> withAttempts(attemptCount - 1, request));
     }
 
     static <R> StreamObserver<R> observer(Consumer<R> onResponse, Consumer<Throwable> onFailure) {

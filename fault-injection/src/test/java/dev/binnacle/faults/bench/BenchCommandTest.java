@@ -250,10 +250,10 @@ class BenchCommandTest {
 
     @Test
     void the_go_client_runs_in_three_settings_unless_the_command_line_has_one() {
-        assertThat(GoClient.experiments(directory, Delays.NONE))
+        assertThat(ApiServerLoad.experiments(new GoClient(directory), Delays.NONE))
                 .map(Experiment::delays)
                 .containsOnly(Delays.NONE, new Delays(2, 3), new Delays(0, 20));
-        assertThat(GoClient.experiments(directory, new Delays(1, 0)))
+        assertThat(ApiServerLoad.experiments(new GoClient(directory), new Delays(1, 0)))
                 .map(Experiment::delays)
                 .containsOnly(new Delays(1, 0));
     }

@@ -2,6 +2,7 @@ package dev.binnacle.faults.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,9 +34,12 @@ class MemoryLockTest {
 
     @Test
     void starts_and_stores_that_grow_or_are_very_large_are_measured_without_it() {
-        assertThat(MemoryLock.appliesTo(LargeCluster.of(50_000))).isTrue();
-        assertThat(List.of(
-                        LargeCluster.of(500_000), KubernetesTraffic.updates(), LifecycleExperiments.startAndFailover()))
+        assertThat(MemoryLock.appliesTo(largeCluster(50_000))).isTrue();
+        assertThat(List.of(largeCluster(500_000), KubernetesTraffic.updates(), LifecycleExperiments.startAndFailover()))
                 .noneMatch(MemoryLock::appliesTo);
+    }
+
+    private static Experiment largeCluster(int objectCount) {
+        return ApiServerLoad.compactingOften(new GoClient(Path.of("go-client")), objectCount);
     }
 }

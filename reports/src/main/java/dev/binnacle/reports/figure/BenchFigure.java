@@ -20,7 +20,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Chosen metrics of Binnacle and of etcd or a previous build: a table of the medians, and a picture with every round. */
+/** Chosen metrics of Binnacle and of etcd or a previous build: a table of medians, and a picture of the rounds. */
 final class BenchFigure {
     static final String ETCD = "etcd";
 

@@ -12,16 +12,24 @@ import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.TestedSystem;
 import dev.binnacle.reports.run.TimelineSample;
 import dev.binnacle.reports.run.ValidatorResult;
+import java.io.IOException;
+import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.Objects;
+import javax.xml.stream.XMLOutputFactory;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamWriter;
 import org.jspecify.annotations.Nullable;
 
 /** The result of a run for programs: JSON and JUnit XML. */
 final class MachineReadableReport {
+    private static final Map<RunVerdict, String> ELEMENTS =
+            Map.of(RunVerdict.INVALID, "failure", RunVerdict.UNKNOWN, "error", RunVerdict.NOT_APPLICABLE, "skipped");
+
     private MachineReadableReport() {}
 
     /** Returns {@code run.json} with additional data: coverage and unavailable windows, or the medians of a bench. */
@@ -91,36 +99,51 @@ final class MachineReadableReport {
     }
 
     /** Each validator is a test case: INVALID becomes a failure, UNKNOWN an error, NOT_APPLICABLE a skipped test. */
-    static String junit(RunDirectory directory) {
+    static String junit(RunDirectory directory) throws IOException {
         RunSummary run = directory.run();
-        String cases = run.validators().stream()
-                .map(validator -> testCase(run, validator))
-                .collect(Collectors.joining());
-        return "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuite name=\"" + xml(CommonSections.title(run))
-                + "\" tests=\""
-                + run.validators().size() + "\" failures=\"" + count(run, RunVerdict.INVALID) + "\" errors=\""
-                + count(run, RunVerdict.UNKNOWN) + "\" skipped=\"" + count(run, RunVerdict.NOT_APPLICABLE)
-                + "\" timestamp=\""
-                + run.timing().started() + "\" time=\"" + timeS(run.timing().durationMs()) + "\">\n" + cases
-                + "</testsuite>\n";
+        StringWriter text = new StringWriter();
+        try {
+            XMLStreamWriter xml = XMLOutputFactory.newDefaultFactory().createXMLStreamWriter(text);
+            xml.writeStartDocument("UTF-8", "1.0");
+            xml.writeCharacters("\n");
+            xml.writeStartElement("testsuite");
+            xml.writeAttribute("name", allowed(CommonSections.title(run)));
+            xml.writeAttribute("tests", String.valueOf(run.validators().size()));
+            xml.writeAttribute("failures", String.valueOf(count(run, RunVerdict.INVALID)));
+            xml.writeAttribute("errors", String.valueOf(count(run, RunVerdict.UNKNOWN)));
+            xml.writeAttribute("skipped", String.valueOf(count(run, RunVerdict.NOT_APPLICABLE)));
+            xml.writeAttribute("timestamp", run.timing().started().toString());
+            xml.writeAttribute("time", timeS(run.timing().durationMs()));
+            for (ValidatorResult validator : run.validators()) {
+                writeCase(xml, run, validator);
+            }
+            xml.writeCharacters("\n");
+            xml.writeEndDocument();
+            xml.close();
+        } catch (XMLStreamException e) {
+            throw new IOException("cannot write JUnit XML for " + directory.path(), e);
+        }
+        return text + "\n";
     }
 
-    private static String testCase(RunSummary run, ValidatorResult validator) {
-        Long tookMs = validator.tookMs();
-        String head = "  <testcase classname=\"" + run.identity().kind() + "\" name=\"" + xml(validator.name())
-                + "\" time=\"" + timeS(tookMs == null ? 0 : tookMs) + "\"";
-        String evidence = validator.details().stream().map(each -> "\n" + each).collect(Collectors.joining());
-        return switch (validator.verdict()) {
-            case VALID -> head + "/>\n";
-            case NOT_APPLICABLE -> head + "><skipped message=\"" + xml(validator.summary()) + "\"/></testcase>\n";
-            case INVALID -> head + ">" + failure("failure", validator, evidence) + "</testcase>\n";
-            case UNKNOWN -> head + ">" + failure("error", validator, evidence) + "</testcase>\n";
-        };
-    }
-
-    private static String failure(String element, ValidatorResult validator, String evidence) {
-        return "<" + element + " message=\"" + xml(validator.summary()) + "\">" + xml(validator.summary() + evidence)
-                + "</" + element + ">";
+    private static void writeCase(XMLStreamWriter xml, RunSummary run, ValidatorResult validator)
+            throws XMLStreamException {
+        xml.writeCharacters("\n  ");
+        xml.writeStartElement("testcase");
+        xml.writeAttribute("classname", run.identity().kind().toString());
+        xml.writeAttribute("name", allowed(validator.name()));
+        xml.writeAttribute("time", timeS(Objects.requireNonNullElse(validator.tookMs(), 0L)));
+        String element = ELEMENTS.get(validator.verdict());
+        if (element != null) {
+            xml.writeStartElement(element);
+            xml.writeAttribute("message", allowed(validator.summary()));
+            xml.writeCharacters(allowed(validator.summary()));
+            for (String detail : validator.details()) {
+                xml.writeCharacters("\n" + allowed(detail));
+            }
+            xml.writeEndElement();
+        }
+        xml.writeEndElement();
     }
 
     private static long count(RunSummary run, RunVerdict verdict) {
@@ -133,8 +156,8 @@ final class MachineReadableReport {
         return String.format(Locale.ROOT, "%.3f", ms / 1e3);
     }
 
-    /** Escapes text as for HTML; characters that XML does not allow become question marks. */
-    private static String xml(String text) {
-        return Html.text(text).replaceAll("[\\x00-\\x08\\x0B\\x0C\\x0E-\\x1F\\uFFFE\\uFFFF]", "?");
+    /** The writer would pass on the characters that XML cannot express. */
+    private static String allowed(String text) {
+        return text.replaceAll("[^\\t\\n\\x20-\\x{D7FF}\\x{E000}-\\x{FFFD}\\x{10000}-\\x{10FFFF}]", "?");
     }
 }

@@ -92,7 +92,7 @@ public record RunSummary(
         json.put("version", VERSION);
         identity.write(json);
         json.put("verdict", verdict());
-        json.put("started", timing.started());
+        json.put("started", timing.started().toString());
         json.put("durationMs", timing.durationMs());
         environment.write(json);
         json.put("validators", validators.stream().map(ValidatorResult::json).toList());
