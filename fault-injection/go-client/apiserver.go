@@ -10,9 +10,7 @@ import (
 	"sync"
 	"time"
 
-	"go.etcd.io/etcd/client/pkg/v3/transport"
 	etcd "go.etcd.io/etcd/client/v3"
-	"go.uber.org/zap"
 )
 
 const (
@@ -36,17 +34,6 @@ func newValue(due time.Duration) string {
 	rand.Read(value[:len(value)/4])
 	binary.BigEndian.PutUint64(value, uint64(due))
 	return string(value)
-}
-
-// connect returns after a first request, so that no measured request includes the handshake.
-func connect(ctx context.Context, endpoint string) *etcd.Client {
-	tls, err := transport.TLSInfo{CertFile: *certFile, KeyFile: *keyFile, TrustedCAFile: *certFile}.ClientConfig()
-	require("reading the certificate", err)
-	client, err := etcd.New(etcd.Config{Endpoints: []string{endpoint}, TLS: tls, Logger: zap.NewNop()})
-	require("connecting to "+endpoint, err)
-	_, err = client.Get(ctx, folder)
-	require("the first request to "+endpoint, err)
-	return client
 }
 
 // apiServer sends to one member what an API server would. Lists have a connection of their own, because they come

@@ -1,6 +1,7 @@
 // The load of a large Kubernetes cluster through etcd's client for Go, which `binnacle bench --go-client` runs.
 // It prints one line for each request and watch event: KIND MICROSECONDS SUCCEEDED. A latency counts from the time
 // at which its request was due. An update that is due between two lists has a second line, of the kind "between".
+// With -call, it repeats one kind of call instead, for `binnacle bench --calls`.
 package main
 
 import (
@@ -184,14 +185,7 @@ func load(ctx context.Context, servers []*apiServer) {
 	}
 }
 
-func main() {
-	log.SetFlags(0)
-	flag.Parse()
-	if *endpoints == "" || *objectCount < 1 || *valueBytes < dueBytes || *rate < 1 {
-		log.Fatalf("name -endpoints; -objects and -rate must be at least 1, and -bytes at least %d", dueBytes)
-	}
-	ctx, cancel := context.WithTimeout(context.Background(), *duration+extraTime)
-	defer cancel()
+func actAsAPIServers(ctx context.Context) {
 	var servers []*apiServer
 	for endpoint := range strings.SplitSeq(*endpoints, ",") {
 		servers = append(servers, &apiServer{client: connect(ctx, endpoint), lister: connect(ctx, endpoint)})
@@ -205,6 +199,26 @@ func main() {
 	load(ctx, servers)
 	for _, server := range servers {
 		require("the wait for the last events", server.awaitCurrentRevision(ctx))
+	}
+}
+
+func main() {
+	log.SetFlags(0)
+	flag.Parse()
+	if *endpoints == "" || *objectCount < 1 || *valueBytes < dueBytes || *rate < 1 {
+		log.Fatalf("name -endpoints; -objects and -rate must be at least 1, and -bytes at least %d", dueBytes)
+	}
+	ctx, cancel := context.WithTimeout(context.Background(), *duration+extraTime)
+	defer cancel()
+	switch {
+	case *fillsStore:
+		fillStore(ctx, connect(ctx, *endpoints))
+	case *enablesLogin:
+		enableLogin(ctx, connect(ctx, *endpoints))
+	case *callName != "":
+		repeatCall(ctx, connect(ctx, *endpoints))
+	default:
+		actAsAPIServers(ctx)
 	}
 	samples.Lock()
 	_, err := samples.lines.WriteTo(os.Stdout)

@@ -57,6 +57,7 @@ import picocli.CommandLine.Option;
         footer = {
             "  ./binnacle bench                                 the standard cases, which take hours",
             "  ./binnacle bench --quick                         the most important cases",
+            "  ./binnacle bench --calls --rounds 3              each kind of call, through etcd's client for Go",
             "  ./binnacle bench --etcd /opt/etcd-3.7/etcd       with another etcd than /usr/bin/etcd",
             "  ./binnacle bench --cases 'put-.*' --rounds 3",
             "  ./binnacle bench --quick --round-trip-ms 2 --sync-ms 3            as in three zones of a cloud",
@@ -132,6 +133,11 @@ public final class BenchCommand extends Subcommand {
     @Option(names = "--alone", description = "do not measure etcd")
     private boolean isBinnacleOnly;
 
+    @Option(
+            names = "--calls",
+            description = "each kind of call in place of the other cases, 0.3 s each; needs Go or --go-client")
+    private boolean timesCalls;
+
     @Option(names = "--quick", description = "put, range, start and failover only, 2 s each")
     private boolean isQuick;
 
@@ -152,7 +158,10 @@ public final class BenchCommand extends Subcommand {
 
     private int lastRound;
 
-    @Option(names = "--seconds", paramLabel = "S", description = "seconds per measurement (default: 3, quick: 2)")
+    @Option(
+            names = "--seconds",
+            paramLabel = "S",
+            description = "seconds per measurement (default: 3, quick: 2, calls: 0.3)")
     private @Nullable Double seconds;
 
     @Option(
@@ -389,12 +398,17 @@ public final class BenchCommand extends Subcommand {
     private BenchPlan plan() throws IOException {
         List<Experiment> external = externalExperiments();
         StoreFile store = storeFile == null ? null : StoreFile.read(storeFile);
-        List<BenchCase> allCases = new ArrayList<>(BenchPlan.casesOf(scope(), external));
+        List<BenchCase> allCases = new ArrayList<>(
+                timesCalls
+                        ? external.stream()
+                                .flatMap(each -> each.cases().stream())
+                                .toList()
+                        : BenchPlan.casesOf(scope(), external));
         if (store != null && store.api().isKubernetes() && scope() == BenchPlan.Scope.QUICK) {
             allCases.addAll(KubernetesTraffic.calmStart().cases()); // in place of the puts
         }
         List<BenchCase> selectedCases = new CasePattern(cases).select(allCases);
-        double measurementSeconds = seconds == null ? (isQuick ? 2 : 3) : seconds;
+        double measurementSeconds = seconds == null ? usualSeconds() : seconds;
         return new BenchPlan(
                 store == null ? selectedCases : supportedCases(store, selectedCases),
                 rounds,
@@ -418,6 +432,13 @@ public final class BenchCommand extends Subcommand {
                     + " cannot be executed; create it with fault-injection/go-client/build FILE");
         }
         GoClient client = goClient();
+        if (timesCalls) {
+            if (isQuick || includesGrowth || includesLong || apiServer != null) {
+                throw new IllegalArgumentException(
+                        "--calls has cases of its own, so it does not go with --quick, --growth, --long or --kube-apiserver");
+            }
+            return CallExperiments.all(client);
+        }
         List<Experiment> experiments = new ArrayList<>();
         if (scope() != BenchPlan.Scope.QUICK) {
             if (goClient != null || new CasePattern(cases).namesCases()) {
@@ -437,6 +458,13 @@ public final class BenchCommand extends Subcommand {
 
     private GoClient goClient() throws IOException {
         return goClient == null ? GoClient.of(Checkout.root()) : new GoClient(goClient);
+    }
+
+    private double usualSeconds() {
+        if (timesCalls) {
+            return 0.3;
+        }
+        return isQuick ? 2 : 3;
     }
 
     private BenchPlan.Scope scope() {

@@ -37,9 +37,10 @@ record CasePattern(String regex) {
     List<BenchCase> select(List<BenchCase> offered) {
         for (String alternative : alternatives()) {
             if (offered.stream().noneMatch(each -> each.name().matches(alternative))) {
-                throw new IllegalArgumentException("--cases " + alternative + " matches none of "
-                        + offered.stream().map(BenchCase::name).toList()
-                        + "; --quick offers fewer cases, and --growth, --long, --go-client and --kube-apiserver more");
+                throw new IllegalArgumentException(
+                        "--cases " + alternative + " matches none of "
+                                + offered.stream().map(BenchCase::name).toList()
+                                + "; --quick offers fewer cases, and --growth, --long, --calls, --go-client and --kube-apiserver more");
             }
         }
         return offered.stream().filter(each -> each.name().matches(regex)).toList();

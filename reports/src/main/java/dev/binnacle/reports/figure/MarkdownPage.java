@@ -117,13 +117,14 @@ public final class MarkdownPage {
             case "neighbours/0" -> NeighbourTable.of(campaigns);
             case "bench/0" -> BenchFigure.of(runs, null, lines);
             case "bench/1" -> BenchFigure.of(runs, picture(words.get(1)), lines);
+            case "calls/0" -> CallTable.of(runs);
             case "raft-libraries/2" -> libraries(LibraryResults.read(page.resolveSibling(words.get(1))), words.get(2));
             case "campaign-machine/0" -> machines(campaigns.all(), "campaign");
             case "bench-machine/0" ->
                 machines(runs.stream().filter(run -> run.run().isBench()).toList(), "bench");
             default ->
                 throw new IllegalArgumentException("'" + String.join(" ", words) + "' is not a figure; expected"
-                        + " etcd-bugs LIST, timeline SCENARIO PICTURE, neighbours, bench [PICTURE],"
+                        + " etcd-bugs LIST, timeline SCENARIO PICTURE, neighbours, bench [PICTURE], calls,"
                         + " raft-libraries FILE PART, campaign-machine or bench-machine");
         };
     }

@@ -12,6 +12,9 @@ import java.util.Map;
  * @param valueBytes the size of the written values; 0 if nothing is written
  */
 public record BenchCase(String name, String operation, LoadKind load, long valueBytes) {
+    /** Begins the name of a case that repeats one kind of call. Its operation describes that call. */
+    public static final String CALL_PREFIX = "call-";
+
     /** How requests are sent. */
     public sealed interface LoadKind permits ClosedLoop, OpenLoop, NoLoad {}
 

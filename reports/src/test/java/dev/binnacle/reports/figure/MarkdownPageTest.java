@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.reports.json.MalformedFileException;
 import dev.binnacle.reports.run.Activity;
+import dev.binnacle.reports.run.BenchCase;
 import dev.binnacle.reports.run.FaultPlan;
 import dev.binnacle.reports.run.LatencyHistogram;
 import dev.binnacle.reports.run.Measurement;
@@ -112,6 +113,30 @@ class MarkdownPageTest {
         assertThat(Files.readString(page()))
                 .contains("| measure | Binnacle | previous | cost ratio | interval | rounds |")
                 .contains("| p99 | 250 µs | 500 µs | 0.50 | 0.50 to 0.80 | 7 |", "The builds are binnacle 0.1.0");
+    }
+
+    @Test
+    void the_table_of_calls_has_the_time_for_a_call_and_begins_with_the_worst() throws Exception {
+        List<BenchCase> calls = new ArrayList<>();
+        List<Measurement> measurements = new ArrayList<>();
+        Map.of("put", 8_000.0, "<get>", 500.0).forEach((call, perSecond) -> {
+            calls.add(new BenchCase("call-" + call, call, new BenchCase.ClosedLoop(1, 64), 0));
+            Map.of("binnacle", perSecond, "etcd", 1_000.0)
+                    .forEach((system, rate) -> measurements.add(new Measurement(
+                            system,
+                            "call-" + call,
+                            1,
+                            new TimeInterval(0, 1),
+                            Map.of(Metric.PER_SECOND, rate, Metric.CPU_US_PER_REQUEST, 9.0))));
+        });
+        addBench(1, calls, measurements);
+
+        update("calls");
+
+        assertThat(Files.readString(page()))
+                .contains("The geometric mean of the ratios is 0.50. etcd is ahead in 1 of 2 rows.")
+                .containsSubsequence(
+                        "| \\<get\\> | 64 | 2.00 ms | 1.00 ms | **2.0** |", "| put | 64 | 125 µs | 1.00 ms | 0.13 |");
     }
 
     @Test
@@ -248,12 +273,16 @@ class MarkdownPageTest {
                     "binnacle", benchCase, round, interval, Map.of(Metric.P99_US, binnacleP99Us[round - 1])));
             measurements.add(new Measurement(other, benchCase, round, interval, Map.of(Metric.P99_US, 500.0)));
         }
+        addBench(startedSeconds, List.of(), measurements);
+    }
+
+    private void addBench(long startedSeconds, List<BenchCase> cases, List<Measurement> measurements) {
         RunSummary run = new RunSummary(
                 new RunIdentity(RunIdentity.RunKind.BENCH, "id", "", null),
                 environment("binnacle", "0.1.0"),
                 new RunSummary.RunTiming(Instant.ofEpochSecond(startedSeconds), 10_000),
                 List.of(),
-                Activity.ofBench(List.of()));
+                Activity.ofBench(cases));
         runs.add(new RunDirectory(directory, run, List.of(), List.of(), List.of(), measurements));
     }
 
