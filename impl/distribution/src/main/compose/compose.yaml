@@ -21,7 +21,7 @@ x-member: &member
     ETCD_INITIAL_CLUSTER: m1=http://m1:2380,m2=http://m2:2380,m3=http://m3:2380
     ETCD_INITIAL_CLUSTER_STATE: auto
     ETCD_AUTO_COMPACTION_RETENTION: 1h
-    ETCD_ROOT_PASSWORD: ${ROOT_PASSWORD?write a password for root into the file .env, or an empty one to let everybody in}
+    ETCD_ROOT_PASSWORD: ${ROOT_PASSWORD?for a new cluster, write a password for root into the file .env; a cluster that began without one needs the line ROOT_PASSWORD= with no value}
     ETCDCTL_USER: ${ROOT_PASSWORD:+root:}${ROOT_PASSWORD:-}
   healthcheck:
     test: [CMD, etcdctl, endpoint, health]

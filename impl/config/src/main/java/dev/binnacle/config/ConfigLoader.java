@@ -76,7 +76,8 @@ public final class ConfigLoader {
     private static FlagValues readFile(
             Path file, Map<String, String> flags, Map<String, String> environment, List<String> warnings)
             throws ConfigException {
-        Map<String, String> values = normalized(YamlSource.read(file, warnings));
+        Map<String, String> ofFile = YamlSource.read(file, warnings);
+        Map<String, String> values = normalized(ofFile);
         List<String> ignored = new ArrayList<>();
         for (Flag flag : FlagTable.FLAGS.all()) {
             String ofFlag = flags.getOrDefault(flag.name(), "");
@@ -87,6 +88,11 @@ public final class ConfigLoader {
             } else if (!flag.name().equals("config-file") && !(ofFlag + ofVariable).isEmpty()) {
                 ignored.add(flag.name());
             }
+        }
+        boolean hasPassword = values.containsKey("root-password") || values.containsKey("root-password-file");
+        if (ofFile.containsKey("root-password") && !hasPassword) {
+            throw ConfigException.invalid("root-password in " + file + " has no value. A password that YAML takes"
+                    + " for a comment, an anchor, a tag or null, such as #a, &a, !a or ~, needs quotes");
         }
         if (!ignored.isEmpty()) {
             warnings.add(

@@ -10,12 +10,16 @@ import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Refuses TLS settings that would not be in force on the URLs of a member. etcd ignores them, and serves everybody.
  * Commands that only need the data dir have no URLs, so this is a check of the start and not of the flags.
  */
 public final class TlsCoverage {
+    private static final Logger LOG = LoggerFactory.getLogger(TlsCoverage.class);
+
     private TlsCoverage() {}
 
     public static void checkClientPort(MemberConfig config) throws StartException {
@@ -30,7 +34,10 @@ public final class TlsCoverage {
             throw new StartException("--client-cert-auth beside --auto-tls needs --trusted-ca-file, the authority of"
                     + " the clients; add it, or remove --client-cert-auth");
         }
-        if (tls.isEnabled() && !hasTls(Stream.of(urls.listenClient(), urls.listenClientHttp(), urls.listenMetrics()))) {
+        boolean isUsed = hasTls(Stream.of(urls.listenClient(), urls.listenClientHttp(), urls.listenMetrics()));
+        List<URI> listened = Stream.concat(urls.listenClient().stream(), urls.listenClientHttp().stream())
+                .toList();
+        if (tls.isEnabled() && !isUsed && !isNeedless(tls, listened)) {
             throw unusedCertificate(tls, "", "listen-client-urls");
         }
     }
@@ -39,17 +46,26 @@ public final class TlsCoverage {
         List<URI> listened = config.urls().listenPeer();
         TlsSettings tls = config.peerTls();
         checkRules(tls, "peer-", "peer");
+        // A single member often gets the flags of both ports, and no peer URL because it needs none.
+        boolean isUnused = listened.equals(
+                List.of(URI.create(FlagTable.FLAGS.get("listen-peer-urls").defaultValue())));
+        if (isUnused && tls.certFile() != null) {
+            LOG.warn(
+                    "the TLS flags for peers are not in force on the default URL {}, so every program of this machine"
+                            + " can act as a member; give --listen-peer-urls with https",
+                    listened.get(0));
+            return;
+        }
         checkDoors(tls, "peer-", "listen-peer-urls", listened, listened);
         if (tls.isSelfSigned() && tls.trust().needsClientCert()) {
             throw new StartException(demandOf(tls, "peer-") + " cannot be in force beside --peer-auto-tls, whose"
                     + " certificates no authority has signed; give --peer-cert-file and --peer-key-file, or remove it");
         }
-        // The certificate also serves to call other members. A generated one only encrypts what leaves the machine.
+        // The certificate also serves to call other members.
         boolean isUsed = hasTls(Stream.concat(
                 Stream.of(listened, config.urls().initialAdvertisePeer()),
                 config.cluster().initialMembers().values().stream()));
-        boolean isNeedless = tls.isSelfSigned() && listened.stream().allMatch(TlsCoverage::isLocal);
-        if (tls.isEnabled() && !isUsed && !isNeedless) {
+        if (tls.isEnabled() && !isUsed && !isNeedless(tls, listened)) {
             throw unusedCertificate(tls, "peer-", "listen-peer-urls");
         }
     }
@@ -67,6 +83,11 @@ public final class TlsCoverage {
                         "--discovery-cacert is not in force beside --discovery-insecure-skip-tls-verify; remove one");
             }
         }
+    }
+
+    /** A generated certificate only encrypts, which matters for what leaves the machine. */
+    private static boolean isNeedless(TlsSettings tls, List<URI> listened) {
+        return tls.isSelfSigned() && listened.stream().allMatch(TlsCoverage::isLocal);
     }
 
     /** Rules for certificates mean nothing on a port that asks for none. */

@@ -172,8 +172,7 @@ final class YamlSource {
         boolean isNull = value.getTag().equals(Tag.NULL);
         if (isNull || (value instanceof ScalarNode scalar && scalar.getValue().isEmpty())) {
             if (name.equals("root-password") && value instanceof ScalarNode scalar && scalar.isPlain()) {
-                throw ConfigException.invalid("root-password in " + file + " has no value. A password that YAML takes"
-                        + " for a comment, an anchor, a tag or null, such as #a, &a, !a or ~, needs quotes");
+                values.put(name, ""); // an error, unless another source has the password
             }
             return; // as if the key was not there
         }
@@ -196,7 +195,8 @@ final class YamlSource {
      */
     private void onUnknown(String key, Node value) throws ConfigException {
         String shown = key.replaceFirst("(?s)([:= ]).+", "$1..."); // a key can swallow its value
-        String last = key.substring(key.lastIndexOf('.') + 1);
+        // Earlier releases of etcd called the authorities ca-file.
+        String last = key.substring(key.lastIndexOf('.') + 1).replaceFirst("^(peer-)?ca-file$", "$1trusted-ca-file");
         boolean isOff = FlagValues.parseBool(document.typed(value)).equals(Optional.of(false));
         boolean isOfPeers = key.startsWith("peer-transport-security.");
         Optional<Flag> meant =

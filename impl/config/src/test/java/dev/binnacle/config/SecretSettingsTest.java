@@ -97,6 +97,8 @@ class SecretSettingsTest {
             strings = {
                 "peer-transport-security: {client-cert-auth: true, peer-client-cert-auth: true}",
                 "peer-transport-security: {trusted-ca-file: ca.crt, peer-client-cert-auth: true}",
+                "peer-transport-security: {ca-file: ca.crt, trusted-ca-file: ca.crt}",
+                "client-transport-security: {ca-file: ca.crt, trusted-ca-file: ca.crt}",
                 "client-transport-security: {peer-auto-tls: false, ca-file: }"
             })
     void an_unknown_key_that_drops_no_protection_is_only_a_warning(String yaml) throws IOException, ConfigException {
@@ -126,5 +128,21 @@ class SecretSettingsTest {
     void a_protection_that_contradicts_the_file_is_refused() {
         assertThatThrownBy(() -> load("backup-key-file: one", Map.of("ETCD_BACKUP_KEY_FILE", "other")))
                 .hasMessageStartingWith("ETCD_BACKUP_KEY_FILE contradicts another setting of backup-key-file");
+    }
+
+    @Test
+    void a_blank_password_is_no_mistake_if_another_source_has_one() throws IOException, ConfigException {
+        Path file = Files.writeString(directory.resolve("password"), MARKER);
+
+        assertThat(load("root-password:\nroot-password-file: " + file, Map.of())
+                        .config()
+                        .auth()
+                        .rootPassword())
+                .isEqualTo(MARKER);
+        assertThat(load("root-password:", Map.of("ETCD_ROOT_PASSWORD", MARKER))
+                        .config()
+                        .auth()
+                        .rootPassword())
+                .isEqualTo(MARKER);
     }
 }

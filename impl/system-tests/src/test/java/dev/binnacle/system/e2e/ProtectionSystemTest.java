@@ -91,7 +91,7 @@ class ProtectionSystemTest {
             """;
 
     private static final String REFUSED_FOR_CLIENTS = """
-            http  | auto-tls | --auto-tls is not in force
+            http  | auto-tls listen-client-http-urls=http://0.0.0.0:0 | --auto-tls is not in force
             https | KEYS client-cert-auth listen-client-http-urls=http://0.0.0.0:0 | is not in force on http://0.0.0.0
             http  | DISCOVERY discovery-cacert=@ca.crt | flags of discovery are not in force
             http  | DISCOVERY discovery-insecure-transport=false | flags of discovery are not in force
