@@ -19,7 +19,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [text, tests, processes, packages, libraries, etcd, lint, proof, planted-bugs, campaign]
+        part: [text, tests, processes, packages, libraries, etcd, lint, proof, simulation, planted-bugs, campaign]
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
