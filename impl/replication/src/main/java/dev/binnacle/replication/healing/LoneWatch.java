@@ -2,7 +2,6 @@ package dev.binnacle.replication.healing;
 
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.feature.ReplicaContext;
-import dev.binnacle.replication.lineage.LogPosition;
 import dev.binnacle.replication.peer.PeerClient;
 import dev.binnacle.replication.peer.PeerClient.Answers;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
@@ -175,23 +174,14 @@ public final class LoneWatch {
     }
 
     private Optional<Evidence> evidenceOf(ClusterMembers cluster, Answers answers, boolean isListed) {
-        ClusterMember self = selfIn(cluster).orElse(null);
-        boolean canServe = cluster.isMajority(answers.sendersOf(cluster));
         KnownDataDir ofSender = cluster.sender().dataDirs().get(cluster.sender().memberId());
         if (ofSender != null && ofSender.id() == admission.record().id()) {
             return Optional.empty(); // another name has led back to this member, or to a copy of it
-        } else if (isListed) {
-            // The operator has restored each member with a list of only itself. A larger cluster that does not list
-            // this member is the original of a copy.
-            LogPosition position = cluster.sender().position();
-            boolean isLoneStore = cluster.members().size() == 1 && (position == null || position.lastWriteIndex() > 0);
-            return canServe && (self != null || isLoneStore) ? Optional.of(Evidence.LISTED_CLUSTER) : Optional.empty();
-        } else if (self == null || !cluster.hasToken(config.cluster().token())) {
-            return Optional.empty();
-        } else if (cluster.knows(self) && self.name().equals(config.cluster().memberName())) {
-            return Optional.of(canServe ? Evidence.FORMER_MAJORITY : Evidence.FORMER_MEMBER);
         }
-        return Optional.of(Evidence.EXPECTED);
+        boolean canServe = cluster.isMajority(answers.sendersOf(cluster));
+        ClusterMember self = selfIn(cluster).orElse(null);
+        var evidence = new LoneEvidence(config.cluster(), cluster, self, canServe);
+        return isListed ? evidence.ofListed() : evidence.ofCaller();
     }
 
     private Optional<ClusterMember> selfIn(ClusterMembers cluster) {

@@ -40,6 +40,8 @@ public final class ReplacementRequest {
     private static final long FIRST_REPORT_NS = 5_000_000_000L;
     private static final long REPORT_INTERVAL_NS = 30_000_000_000L;
     private static final String NO_MAJORITY = "it waits for a majority of the other members with their data";
+    private static final String BEGIN_ANEW =
+            ". To begin a new cluster with this member alone, stop the former members, and restart this one";
 
     private final ReplicaConfig config;
     private final DataLostException loss;
@@ -161,8 +163,9 @@ public final class ReplacementRequest {
                             + " and --initial-restore member:NAME@TIME. NAME is a member that has data, and TIME is the"
                             + " present time. You can also start that member alone with --force-new-cluster. Both ways"
                             + " drop the writes that it lacks. Or restore a backup on all members, which drops all later"
-                            + " writes. Do not delete the data dirs of all members, because that destroys all data",
-                    status());
+                            + " writes. Do not delete the data dirs of all members, because that destroys all data{}",
+                    status(),
+                    files.isEmpty() && config.cluster().otherUrls().isEmpty() ? BEGIN_ANEW : "");
         }
         worker.schedule(RETRY, this::askAll);
     }

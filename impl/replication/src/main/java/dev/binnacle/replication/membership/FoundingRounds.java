@@ -235,8 +235,8 @@ final class FoundingRounds {
                             Finding.UNHEARD,
                             "it needs an answer from " + String.join(",", member.peerUrls())
                                     + ", because any member of the restored cluster may know that this one has run"
-                                    + " before. Start that member, or remove it. If this member has never run since the"
-                                    + " restore, you can also restore the same backup for it"));
+                                    + " before. Start that member. If it is lost for good, restore the backup for"
+                                    + " this member too, provided that it has never run since the restore"));
         }
     }
 

@@ -11,13 +11,13 @@ public final class LoneRules {
     public enum Evidence {
         /** Its flags list other members, and its data is that of a member with other peer URLs. */
         OTHER_URLS,
-        /** At the URLs in its flags runs a majority of a cluster that lists it, or a lone member with data. */
+        /** At the URLs in its flags runs a majority of a cluster that lists it, or a listed member alone. */
         LISTED_CLUSTER,
         /** As {@link #FORMER_MEMBER}, and a majority of that cluster runs. */
         FORMER_MAJORITY,
         /** A cluster with its token calls it, and has had a member with its name and its URLs. */
         FORMER_MEMBER,
-        /** Its flags list other members, or a cluster with its token calls it and lists its URLs. */
+        /** Its flags list other members, or a cluster with its token calls it and expects it at its URLs. */
         EXPECTED
     }
 

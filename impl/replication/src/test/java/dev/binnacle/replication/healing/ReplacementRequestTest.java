@@ -173,6 +173,15 @@ class ReplacementRequestTest {
     }
 
     @Test
+    void an_empty_member_that_lists_only_itself_says_how_to_begin_anew() {
+        run(SECOND);
+
+        clock.advanceMs(5_000);
+
+        assertThat(log.take()).last().asString().endsWith("stop the former members, and restart this one");
+    }
+
+    @Test
     void the_status_names_the_latest_obstacle() {
         run(SECOND);
 
