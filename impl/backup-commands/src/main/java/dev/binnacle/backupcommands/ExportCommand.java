@@ -20,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -133,20 +132,16 @@ public final class ExportCommand extends DataDirCommand {
     }
 
     /** Returns the report. */
-    private static String export(MemberConfig config, Path file) throws StartException, IOException {
+    private String export(MemberConfig config, Path file) throws StartException, IOException {
         SnapshotFile.requireAbsent(file);
         try (ScratchFolder scratch = new ScratchFolder(file.toAbsolutePath().resolveSibling(""))) {
             return StoppedMember.read(config, scratch.path(), member -> {
                 try (CopyStream database = member.openEtcdDatabase()) {
                     SnapshotFile.write(database, file);
                 }
-                return String.format(
-                        Locale.ROOT,
-                        "the log ends in term %d at index %d%nexported revision %d into %s",
-                        member.end().term(),
-                        member.end().index(),
-                        member.view().revision(),
-                        file);
+                err().println("the log ends in term " + member.end().term() + " at index "
+                        + member.end().index());
+                return "exported revision " + member.view().revision() + " into " + file;
             });
         } catch (UnusableLogException e) {
             throw new IOException(

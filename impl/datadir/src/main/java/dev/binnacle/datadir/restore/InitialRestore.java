@@ -15,6 +15,7 @@ import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.disk.OtherData;
 import dev.binnacle.datadir.disk.StoppedFiles;
 import dev.binnacle.datadir.disk.UnusableLogException;
+import dev.binnacle.replication.config.ClusterState;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.membership.InitialData;
 import dev.binnacle.replication.membership.SurvivorRestore;
@@ -103,7 +104,9 @@ public final class InitialRestore implements InitialData {
 
         return Optional.of("the backup at " + target.url() + " holds the data of a cluster"
                 + (source().isEmpty() ? "" : " that --initial-restore does not name")
-                + ". Bring its volumes back, or give the new cluster another --backup-url, or " + offerRestore(target));
+                + ". Bring its volumes back, or give the new cluster another --backup-url, or "
+                + (config.cluster().state() == ClusterState.AUTO ? "" : "set --initial-cluster-state=auto, and ")
+                + offerRestore(target));
     }
 
     private boolean restoresLastOf(List<String> timelines) throws IOException {
