@@ -19,6 +19,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +29,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.IoUtil;
@@ -37,12 +39,15 @@ import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Aeron Cluster as its samples configure it, but with syncs, which are off by default. Its threads poll, so the driver
- * and the archive each have one shared thread, which is Aeron's mode for a machine with few cores. A message is the
- * number of its request, followed by the entry.
+ * Aeron Cluster with the buffers of its makers' tests of throughput, and with syncs, which are off by default. Its
+ * threads poll, so the driver and the archive each have one shared thread, which is Aeron's mode for a machine with few
+ * cores. A message is the number of its request, followed by the entry.
  */
 public final class Aeron implements Contender {
-    private static final int FIRST_PORT = 27300;
+    private static final int FIRST_PORT = 27700;
+    private static final int PORT_COUNT = 300;
+    private static final int WINDOW_BYTES = 2 << 20;
+    private static final int MTU_BYTES = 8 << 10;
     private static final int SYNC_DATA = 1;
     private static final List<String> HOSTS = Collections.nCopies(MEMBER_COUNT, "127.0.0.1");
 
@@ -50,18 +55,53 @@ public final class Aeron implements Contender {
     private static final String RESTING_FILE = "resting";
 
     private static final long RESTING_PAUSE_MS = 50;
-    private static volatile boolean isResting;
+
+    /** No one choice is the best for all cases, so each of these is a contender. */
+    enum Tuning {
+        BRIEF("brief pauses", () -> new BackoffIdleStrategy(0, 100, 1_000, 200_000)),
+        USUAL("usual pauses", BackoffIdleStrategy::new);
+
+        private final String label;
+        private final Supplier<IdleStrategy> idling;
+
+        Tuning(String label, Supplier<IdleStrategy> idling) {
+            this.label = label;
+            this.idling = idling;
+        }
+    }
+
+    private final Tuning tuning;
+    private volatile boolean isResting;
+
+    Aeron(Tuning tuning) {
+        this.tuning = tuning;
+    }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        LibraryMember member = new LibraryMember(arguments);
+        new Aeron(Tuning.valueOf(arguments[2])).serve(new LibraryMember(arguments));
+    }
+
+    private int firstPort() {
+        return FIRST_PORT + PORT_COUNT * tuning.ordinal();
+    }
+
+    private MediaDriver.Context tuned(MediaDriver.Context driver) {
+        return driver.threadingMode(ThreadingMode.SHARED)
+                .sharedIdleStrategy(new RestingIdleStrategy())
+                .initialWindowLength(WINDOW_BYTES)
+                .socketRcvbufLength(WINDOW_BYTES)
+                .socketSndbufLength(WINDOW_BYTES)
+                .mtuLength(MTU_BYTES)
+                .ipcMtuLength(MTU_BYTES)
+                .dirDeleteOnStart(true);
+    }
+
+    private void serve(LibraryMember member) throws IOException, InterruptedException {
         ClusterConfig config = ClusterConfig.create(
-                0, member.number, HOSTS, HOSTS, FIRST_PORT, member.directory().toFile(), new MapService(member));
+                0, member.number, HOSTS, HOSTS, firstPort(), member.directory().toFile(), new MapService(member));
         config.errorHandler(Throwable::printStackTrace);
         config.aeronDirectoryName(sharedMemory(ProcessHandle.current().parent().orElseThrow(), "m" + member.number));
-        config.mediaDriverContext()
-                .threadingMode(ThreadingMode.SHARED)
-                .sharedIdleStrategy(new RestingIdleStrategy())
-                .dirDeleteOnStart(true);
+        tuned(config.mediaDriverContext());
         config.archiveContext()
                 .threadingMode(ArchiveThreadingMode.SHARED)
                 .idleStrategySupplier(RestingIdleStrategy::new)
@@ -84,13 +124,13 @@ public final class Aeron implements Contender {
     }
 
     /** The folder for the buffers of one driver. The client deletes those of all drivers when it is closed. */
-    private static String sharedMemory(ProcessHandle comparison, String driver) {
-        return "/dev/shm/binnacle-raft-peers-" + comparison.pid() + "/" + driver;
+    private String sharedMemory(ProcessHandle comparison, String driver) {
+        return "/dev/shm/binnacle-raft-peers-" + comparison.pid() + "-" + tuning + "/" + driver;
     }
 
-    /** Aeron's default strategy, except that a resting cluster polls rarely and so leaves the cores to the others. */
-    private static final class RestingIdleStrategy implements IdleStrategy {
-        private final IdleStrategy usual = new BackoffIdleStrategy();
+    /** The strategy of the tuning, except that a resting cluster polls rarely and so leaves the cores to the others. */
+    private final class RestingIdleStrategy implements IdleStrategy {
+        private final IdleStrategy usual = tuning.idling.get();
 
         @Override
         public void idle(int workCount) {
@@ -170,7 +210,7 @@ public final class Aeron implements Contender {
 
     @Override
     public String name() {
-        return "Aeron Cluster";
+        return "Aeron Cluster (" + tuning.label + ")";
     }
 
     @Override
@@ -180,7 +220,9 @@ public final class Aeron implements Contender {
 
     @Override
     public List<String> command(int member, Path directory) {
-        return LibraryMember.command(Aeron.class, member, directory);
+        List<String> command = new ArrayList<>(LibraryMember.command(Aeron.class, member, directory));
+        command.add(tuning.name());
+        return command;
     }
 
     @Override
@@ -199,7 +241,7 @@ public final class Aeron implements Contender {
     }
 
     /** Aeron's client belongs to one thread, which sends and polls. */
-    private static final class PollingClient implements Client, Agent {
+    private final class PollingClient implements Client, Agent {
         private static final long KEEP_ALIVE_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
         private record Request(byte[] entry, Consumer<Boolean> onEnd) {}
@@ -207,11 +249,8 @@ public final class Aeron implements Contender {
         private final Queue<Request> unsent = new ConcurrentLinkedQueue<>();
         private final Map<Long, Request> unanswered = new HashMap<>();
         private final ExpandableArrayBuffer message = new ExpandableArrayBuffer();
-        private final MediaDriver driver = MediaDriver.launch(new MediaDriver.Context()
-                .aeronDirectoryName(sharedMemory(ProcessHandle.current(), "client"))
-                .threadingMode(ThreadingMode.SHARED)
-                .sharedIdleStrategy(new RestingIdleStrategy())
-                .dirDeleteOnStart(true));
+        private final MediaDriver driver = MediaDriver.launch(
+                tuned(new MediaDriver.Context().aeronDirectoryName(sharedMemory(ProcessHandle.current(), "client"))));
         private final AeronCluster cluster = AeronCluster.connect(new AeronCluster.Context()
                 .aeronDirectoryName(driver.aeronDirectoryName())
                 .messageTimeoutNs(TimeUnit.MINUTES.toNanos(1))
@@ -220,7 +259,7 @@ public final class Aeron implements Contender {
                 .egressChannel("aeron:udp?endpoint=127.0.0.1:0")
                 .ingressChannel("aeron:udp")
                 .ingressEndpoints(
-                        ClusterConfig.ingressEndpoints(HOSTS, FIRST_PORT, ClusterConfig.CLIENT_FACING_PORT_OFFSET)));
+                        ClusterConfig.ingressEndpoints(HOSTS, firstPort(), ClusterConfig.CLIENT_FACING_PORT_OFFSET)));
         private final AgentRunner runner =
                 new AgentRunner(new RestingIdleStrategy(), Throwable::printStackTrace, null, this);
         private long nextNumber;

@@ -51,8 +51,11 @@ public final class Comparison {
         int roundCount = Integer.parseInt(arguments[2]);
         var comparison = new Comparison(Path.of(arguments[1]).toAbsolutePath(), Double.parseDouble(arguments[3]));
         Contender server = new Binnacle(Path.of(arguments[0]).toAbsolutePath());
-        List<Contender> contenders =
-                new ArrayList<>(List.of(new BinnacleRaft(), server, new Aeron(), new JRaft(), new Ratis()));
+        List<Contender> contenders = new ArrayList<>(List.of(new BinnacleRaft(), server));
+        for (Aeron.Tuning tuning : Aeron.Tuning.values()) {
+            contenders.add(new Aeron(tuning));
+        }
+        contenders.addAll(List.of(new JRaft(), new Ratis()));
         contenders.removeIf(contender -> !contender.name().matches(arguments[4]));
         Runnable endMembers = () -> ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly);
         Runtime.getRuntime().addShutdownHook(new Thread(endMembers));

@@ -55,6 +55,8 @@ public final class Ratis implements Contender {
                 properties, List.of(member.directory().toFile()));
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, ms(FAILURE_TIMEOUT_MS));
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, ms(FAILURE_TIMEOUT_MS * 3 / 2));
+        // These entries only record the commit index, and each costs a second sync.
+        RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
         GrpcConfigKeys.Server.setHost(properties, "127.0.0.1");
         GrpcConfigKeys.Server.setPort(properties, FIRST_PORT + member.number);
         RaftServer.newBuilder()

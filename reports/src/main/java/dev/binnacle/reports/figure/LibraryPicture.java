@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 /** Latency against throughput for all Raft libraries and for the disk, with one panel for each size of entries. */
 final class LibraryPicture {
     private static final List<String> COLOURS =
-            List.of(Svg.BINNACLE_COLOUR, "#54aeff", "#bc4c00", "#1a7f37", "#8250df");
+            List.of(Svg.BINNACLE_COLOUR, "#54aeff", "#bc4c00", "#bf8700", "#1a7f37", "#8250df");
     private static final String DISK_COLOUR = "#59636e";
     private static final int PANEL_LEFT = 70;
     private static final int PANEL_DISTANCE = 420;
