@@ -36,8 +36,8 @@ class SimultaneousKillTest {
 
     private void recordRunningMembers(CampaignCluster cluster) {
         for (String member : cluster.members()) {
-            // A signal takes effect only when its process gets a processor. Without a signal, the process goes to
-            // sleep.
+            // A signal takes effect only when its process gets a processor.
+            // Without a signal, the process goes to sleep.
             while ("RD".indexOf(cluster.state(member)) >= 0) {
                 Thread.onSpinWait();
             }

@@ -60,8 +60,8 @@ final class RunAssembly<R> {
         int pendingCountMax = 2 * limits.queuedCountMax();
 
         Timers timers = new Timers(clock, workers.apply(Scheduler.TIMERS)::schedule);
-        // Sequence numbers start above those of the time before a restart: // a member handles less than 2^20 proposals
-        // per ms.
+        // Sequence numbers start above those of the time before a restart:
+        // a member handles less than 2^20 proposals per ms.
         this.pendingProposals = new PendingProposals<>(
                 identity.memberId(), clock.wallTimeMs() << 20, pendingCountMax, limits.pendingSizeBytesMax());
         WalAgent wal = walAgentOf(storage, config, limits, new WalMetrics(registry, clock));

@@ -127,8 +127,8 @@ public final class MemberProcess {
                 started.complete(null);
                 initialized.join();
                 if (isRejoining && Boolean.getBoolean(HeapGrowthLimit.PROPERTY)) {
-                    // Otherwise the next collections copy all objects of the start, when the quorum may need this
-                    // member.
+                    // Otherwise the next collections copy all objects of the start,
+                    // when the quorum may need this member.
                     System.gc();
                 }
             }

@@ -29,8 +29,8 @@ final class Leader extends RaftRole {
     private FollowerProgress[] peers = {};
     private long[] voterPositions = {};
 
-    // The first entry of this term. Until it is committed, the leader does not know what is committed (Raft §8, thesis
-    // §6.4).
+    // The first entry of this term.
+    // Until it is committed, the leader does not know what is committed (Raft §8, thesis §6.4).
     private final long firstIndexOfTerm;
     private long newestChangeIndex;
     private long removalRound;

@@ -171,14 +171,14 @@ abstract sealed class PassiveRole extends RaftRole permits Follower, Learner {
         onLeaderContact();
         boolean isNewRound = request.readRound() > readRound;
         readRound = Math.max(readRound, request.readRound());
-        // A log that is about to be replaced by a snapshot accepts no entries, but the reply shows that the member is
-        // alive.
+        // A log that is about to be replaced by a snapshot accepts no entries,
+        // but the reply shows that the member is alive.
         if (!node.incomingSnapshot().isRestoring() && !append(request)) {
             reject(request);
             return;
         }
-        // A heartbeat is acknowledged at once with the durable index, so that a slow disk does not look like a lost
-        // member.
+        // A heartbeat is acknowledged at once with the durable index,
+        // so that a slow disk does not look like a lost member.
         boolean isReady = request.entries().isEmpty()
                 || lastIndexOf(request) <= node.log().durableIndex();
         if (!node.isHardStateDurable()) {

@@ -105,8 +105,8 @@ final class Replicator {
     void sendHeartbeat(FollowerProgress progress, long readRound) {
         boolean isBehindLog = progress.nextIndex() - 1 < node.log().baseIndex();
         if (isBehindLog && progress.phase() == FollowerProgress.Phase.REPLICATE) {
-            // The previous entry is compacted, so a lost request would not be detected: restart from the last known
-            // match.
+            // The previous entry is compacted, so a lost request would not be detected:
+            // restart from the last known match.
             progress.probeFrom(progress.matchIndex() + 1);
         }
         send(progress, List.of(), readRound);
@@ -182,8 +182,8 @@ final class Replicator {
             return;
         }
         progress.idleTicks = 0;
-        // A reply with the offset just sent is a delayed earlier one. After the last chunk the member is restoring the
-        // snapshot.
+        // A reply with the offset just sent is a delayed earlier one.
+        // After the last chunk the member is restoring the snapshot.
         if (reply.nextOffset() != progress.snapshotOffset && reply.nextOffset() != progress.snapshotEndOffset) {
             progress.snapshotOffset = reply.nextOffset();
             requestChunk(progress);

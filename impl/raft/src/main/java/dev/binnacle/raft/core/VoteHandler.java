@@ -33,8 +33,8 @@ final class VoteHandler {
         if (!isGranted) {
             reject(request);
         } else if (request.isPreVote()) {
-            // spec: Raft!GrantPreVote. A granted pre-vote has the requested term. The current term would look like a
-            // rejection.
+            // spec: Raft!GrantPreVote. A granted pre-vote has the requested term.
+            // The current term would look like a rejection.
             var header = new Message.Header(request.term(), node.id(), request.from());
             node.send(reply(header, true, true));
             yieldTo(request.from());

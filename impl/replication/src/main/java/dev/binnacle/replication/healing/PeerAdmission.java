@@ -165,9 +165,9 @@ public final class PeerAdmission {
                 || (record.origin() == DataDirRecord.Origin.RESTORED && !hasMet(peerId, peer))) {
             return Contact.PRE_RESTORE;
         }
-        // kubeadm's m1 lists only itself, so after the loss of its disk it has begun a cluster in which m2 is a
-        // stranger. A member that has only lost its record has forgotten whom it has met too, but its database still
-        // lists m2.
+        // kubeadm's m1 lists only itself,
+        // so after the loss of its disk it has begun a cluster in which m2 is a stranger.
+        // A member that has only lost its record has forgotten whom it has met too, but its database still lists m2.
         boolean isStranger = !knows(peerId)
                 && (record.origin() == DataDirRecord.Origin.EMPTY || ClusterMember.find(members.get(), peerId) == null);
         return isStranger ? Contact.STRANGER : Contact.SELF_LOST;

@@ -262,8 +262,8 @@ public enum StoryFamily {
         if (story.state().equals("auto")) {
             origins.addAll(List.of("initial-restore", "rescued"));
         }
-        // These origins leave other flags and ids, // which decide what an empty member does and whom a restored one
-        // meets.
+        // These origins leave other flags and ids,
+        // which decide what an empty member does and whom a restored one meets.
         if (story.memberCount() > 1 && !story.has(Verb.EMPTY, Verb.RESTORE)) {
             origins.addAll(List.of("grown", "replaced", "grown restored"));
         }

@@ -101,8 +101,8 @@ public record PermissionCheck(AuthState authState, Principal principal, LongFunc
         return authenticated.unwrapped().accept(this);
     }
 
-    // The commands below are proposed by members. For membership changes, the etcd API has checked the client's
-    // permission.
+    // The commands below are proposed by members.
+    // For membership changes, the etcd API has checked the client's permission.
 
     @Override
     public Optional<StoreError> onLeaseCheckpoint(Command.LeaseCheckpoint checkpoint) {

@@ -256,8 +256,8 @@ class DryRunTest {
                 .map(line -> line.split(" *\\| *", -1))
                 .filter(cells -> !cells[0].equals("version") && !cells[1].equals("alias"))
                 .flatMap(cells -> oddValuesOf(cells[1]).stream().map(value -> cells[0] + "=" + value))
-                // With the first, a member starts but refuses writes. The second would create a data dir among the
-                // sources.
+                // With the first, a member starts but refuses writes.
+                // The second would create a data dir among the sources.
                 .filter(setting -> !setting.equals("quota-backend-bytes=1") && !setting.equals("data-dir="));
     }
 

@@ -77,8 +77,8 @@ final class CoreDriver {
             step(new Input.Persisted(persistedId));
             inputCount++;
         }
-        // The state machine installs a snapshot before the core gets the input for it. // Until then the core must not
-        // see its index.
+        // The state machine installs a snapshot before the core gets the input for it.
+        // Until then the core must not see its index.
         long newAppliedIndex = Math.min(applier.appliedIndex(), state.commitIndex());
         if (newAppliedIndex > appliedIndex) {
             appliedIndex = newAppliedIndex;
