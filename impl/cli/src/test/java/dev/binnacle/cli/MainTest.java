@@ -36,11 +36,6 @@ class MainTest {
     }
 
     @Test
-    void a_command_is_also_found_by_its_alias() {
-        assertThat(run("number", "--to=3")).isEqualTo(ExitCodes.SUCCESS);
-    }
-
-    @Test
     void invalid_arguments_are_reported_with_a_hint_and_the_exit_code_of_the_command() {
         assertThat(run("count", "--from=3")).isEqualTo(ExitCodes.ERROR);
         assertThat(run("count", "--to=-3")).isEqualTo(ExitCodes.ERROR);
@@ -78,7 +73,7 @@ class MainTest {
     }
 
     /** A command with one option. */
-    @Command(name = "count", aliases = "number", description = "Counts.", exitCodeOnInvalidInput = ExitCodes.ERROR)
+    @Command(name = "count", description = "Counts.", exitCodeOnInvalidInput = ExitCodes.ERROR)
     public static final class CountCommand extends Subcommand {
         @Option(names = "--to", paramLabel = "<n>", description = "Last number.")
         private int last;

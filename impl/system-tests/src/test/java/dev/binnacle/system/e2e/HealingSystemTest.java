@@ -180,8 +180,9 @@ class HealingSystemTest {
 
             cluster.launch(1);
             cluster.launch(0);
-            cluster.awaitReady(List.of(0, 1));
+            Poll.until("the wait", () -> cluster.server(1).log().contains("it needs an answer from"));
             cluster.launch(2);
+            cluster.awaitReady(cluster.members());
 
             for (int member : cluster.members()) {
                 assertIsWhole(cluster, member, Poll.await("an id", () -> cluster.memberId(member)), 1);

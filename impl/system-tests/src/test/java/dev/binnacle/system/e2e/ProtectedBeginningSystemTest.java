@@ -22,11 +22,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The password of root and the key of the backup hold for each way in which a cluster begins. */
 @Tag("full")
+@Isolated("the commands replace the log of the JVM, from which other tests learn that their members are ready")
 class ProtectedBeginningSystemTest {
     private static final String PASSWORD = "--root-password=secret";
     private static final String[] QUICK = {"--bcrypt-cost=4", "--heartbeat-interval=50", "--election-timeout=500"};

@@ -27,9 +27,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Each secret of a member has a marker of its own, and no output has any of them. */
 @Tag("processes")
+@Isolated("the commands replace the log of the JVM, from which other tests learn that their members are ready")
 class SecretMarkerSystemTest {
     private static final Pattern MARKER = Pattern.compile(".{0,60}m4rker-[a-z-]+");
     private static final String PASSWORD = "m4rker-root";
