@@ -206,8 +206,8 @@ public final class Member<D extends DurableState> {
             if (restore != null && !isOutdated) {
                 LOG.info(
                         "--initial-restore has no effect, because this data was restored after the time that it names");
+                rescue.endFollowing();
             }
-            rescue.setFollowing(isOutdated);
             run(storage.get());
         } else {
             Optional<InitialState> stored = opener.storedIdentity(peerClient.addresses());
@@ -232,8 +232,7 @@ public final class Member<D extends DurableState> {
         LogPosition position = positionOf(storage);
         bootstrap(
                 config,
-                search -> search.awaitTurn(
-                        environment.initialData(), position, rescue.conflict(), () -> rescue.setFollowing(true)),
+                search -> search.awaitTurn(environment.initialData(), position, rescue.conflict(), rescue::follow),
                 turn -> {
                     if (turn.isPresent()) {
                         restore.setAside();
@@ -243,9 +242,9 @@ public final class Member<D extends DurableState> {
     }
 
     private void resumeRescueWhenAlone() {
-        then(peerClient.askForMembers(config.cluster().otherUrls(), PUBLISH_TIMEOUT, true), answers -> {
-            if (answers.clusters().isEmpty()) {
-                rescue.setFollowing(false);
+        then(peerClient.askForMembers(rescue.followed().otherUrls(), PUBLISH_TIMEOUT, true), answers -> {
+            if (rescue.followed().participants(answers).clusters().isEmpty()) {
+                rescue.endFollowing();
                 openAgain();
             } else {
                 then(worker.sleep(LOOK_INTERVAL), slept -> resumeRescueWhenAlone());
@@ -339,7 +338,7 @@ public final class Member<D extends DurableState> {
         if (rescue.isFollowing()) {
             started.keepClientWrites();
             LOG.warn(
-                    "the other members still serve, so this survivor runs with them until they have --initial-restore too");
+                    "the other members still serve, so this survivor runs with them until they have --initial-restore too, or have stopped");
             resumeRescueWhenAlone();
         }
         then(

@@ -2,6 +2,7 @@ package dev.binnacle.replication;
 
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.membership.RescuePeers;
 import dev.binnacle.replication.membership.SurvivorRestore;
 import dev.binnacle.replication.rules.RescueRules;
 import dev.binnacle.replication.rules.StartRules.PartState;
@@ -9,6 +10,7 @@ import dev.binnacle.replication.rules.StartRules.RecordState;
 import dev.binnacle.replication.runtime.Clock;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.Findings;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +27,7 @@ final class RescueState {
     private final ReplicaConfig config;
     private final @Nullable SurvivorRestore order;
     private final Clock clock;
-    private boolean isFollowing;
+    private @Nullable RescuePeers followed;
     private String conflict = "";
 
     /** @param order null without that flag */
@@ -42,11 +44,20 @@ final class RescueState {
 
     /** Whether this survivor runs with the data that is still to be rescued. */
     boolean isFollowing() {
-        return isFollowing;
+        return followed != null;
     }
 
-    void setFollowing(boolean follows) {
-        isFollowing = follows;
+    /** Only while it {@link #isFollowing}. */
+    RescuePeers followed() {
+        return Objects.requireNonNull(followed);
+    }
+
+    void follow(RescuePeers peers) {
+        followed = peers;
+    }
+
+    void endFollowing() {
+        followed = null;
     }
 
     /** Why following the other members would cost this survivor its data; empty if nothing has shown that. */
@@ -55,7 +66,7 @@ final class RescueState {
     }
 
     void onConflict(String finding) {
-        isFollowing = false;
+        endFollowing();
         conflict = finding;
     }
 

@@ -7,6 +7,7 @@ import dev.binnacle.replication.healing.Callers;
 import dev.binnacle.replication.lineage.LogPosition;
 import dev.binnacle.replication.peer.EmptyMemberHandler;
 import dev.binnacle.replication.peer.PeerClient;
+import dev.binnacle.replication.peer.PeerClient.Answers;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.runtime.Clock;
 import dev.binnacle.replication.runtime.Worker;
@@ -25,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -101,7 +103,7 @@ public final class Bootstrap {
      * @param conflict why the survivor must not run with the other members; empty if it may
      */
     public CompletableFuture<Optional<InitialState>> awaitTurn(
-            InitialData data, LogPosition position, String conflict, Runnable onFollow) {
+            InitialData data, LogPosition position, String conflict, Consumer<RescuePeers> onFollow) {
         run(() -> requireFlagsForRestore(data));
         return withOwnName(() -> {
             InitialState ofFlags = InitialState.ofNewCluster(config, client.addresses());
@@ -112,12 +114,14 @@ public final class Bootstrap {
         });
     }
 
-    private void askForTurn(SurvivorRule rule, InitialState ofFlags, String conflict, Runnable onFollow) {
-        var unused = client.askForMembers(config.cluster().otherUrls(), REQUEST_TIMEOUT, true)
-                .thenAccept(answers -> run(() -> {
-                    Optional<String> obstacle = rule.obstacle(answers, clock.wallTimeMs());
+    private void askForTurn(SurvivorRule rule, InitialState ofFlags, String conflict, Consumer<RescuePeers> onFollow) {
+        RescuePeers peers = new RescuePeers(config, new ForceCheck(config, files, client.addresses()));
+        var unused = client.askForMembers(peers.urlsToAsk(), REQUEST_TIMEOUT, true)
+                .thenAccept(all -> run(() -> {
+                    Answers answers = peers.participants(all);
+                    Optional<String> obstacle = rule.obstacle(answers, peers.leftOut(all), clock.wallTimeMs());
                     if (conflict.isEmpty() && rule.mustFollow(answers, files)) {
-                        onFollow.run();
+                        onFollow.accept(peers);
                         cancel();
                     } else if (obstacle.isPresent()) {
                         String kept = ". This survivor does not run with the other members, because it would lose"

@@ -91,7 +91,7 @@ public final class ForceCheck {
     }
 
     /** Finds nobody in the original of a copy at other URLs, and in a cluster that emptied members have begun. */
-    private Optional<ClusterMember> selfIn(ClusterMembers cluster) {
+    Optional<ClusterMember> selfIn(ClusterMembers cluster) {
         WalIdentity identity = files.logIdentity();
         boolean isSame = cluster.restoreId() == files.restoreId()
                 && (identity == null || identity.clusterId() == cluster.clusterId());

@@ -9,11 +9,14 @@ import dev.binnacle.replication.storage.ClusterIds;
 import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.statemachine.members.ClusterMember;
+import java.net.URI;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -63,10 +66,20 @@ final class SurvivorRule {
                         .anyMatch(voterCount -> 2L * running.size() > voterCount);
     }
 
-    /** Why the member must keep its files where they are, with the remedy. */
-    Optional<String> obstacle(Answers answers, long wallTimeMs) {
+    /**
+     * Why the member must keep its files where they are, with the remedy.
+     *
+     * @param answers as {@link RescuePeers#participants}
+     * @param leftOut as {@link RescuePeers#leftOut}
+     */
+    Optional<String> obstacle(Answers answers, SortedMap<URI, ClusterMembers> leftOut, long wallTimeMs) {
         if (wallTimeMs < restore.decidedAt().toEpochMilli()) {
             return Optional.of("That time has not come by the clock of this member. Correct the time or the clock");
+        }
+        if (!Collections.disjoint(answers.clusters().keySet(), leftOut.keySet())) {
+            return Optional.of("The members at " + answers.clusters().keySet() + " run as a majority. Stop those that"
+                    + " --initial-cluster leaves out, or list them and restart them with the same flag. If no rescue is"
+                    + " needed, remove the flag");
         }
         if (!answers.clusters().isEmpty()) {
             return Optional.of(
@@ -81,6 +94,7 @@ final class SurvivorRule {
                 .filter(sender -> sender.plan() == own.plan())
                 .forEach(sender -> waiting.put(sender.memberId(), sender));
         return newerMember(waiting)
+                .or(() -> newerOutsider(waiting, leftOut))
                 .or(() -> ofFlags.members().stream()
                         .filter(member -> member.memberId() != own.memberId())
                         .flatMap(member -> obstacleOf(member, waiting).stream())
@@ -121,6 +135,20 @@ final class SurvivorRule {
         return Optional.ofNullable(withTail)
                 .filter(name -> !name.equals(ownName))
                 .map(SurvivorRule::awaiting);
+    }
+
+    private Optional<String> newerOutsider(Map<Long, Sender> waiting, SortedMap<URI, ClusterMembers> leftOut) {
+        return ofFlags.members().stream()
+                .filter(member -> member.name().equals(restore.survivorName()))
+                .findFirst()
+                .map(survivor -> isSurvivor ? own : waiting.get(survivor.memberId()))
+                .map(Sender::position)
+                .flatMap(ofSurvivor -> leftOut.entrySet().stream()
+                        .filter(peer -> peer.getValue().sender().isNewerThan(ofSurvivor))
+                        .findFirst())
+                .map(peer -> "The member at " + peer.getKey() + ", which --initial-cluster leaves out, has writes that"
+                        + " the survivor " + restore.survivorName() + " lacks. List that member, and name it as the"
+                        + " survivor. To give these writes up, stop it");
     }
 
     private static String awaiting(String name) {

@@ -207,6 +207,14 @@ public enum StoryFamily {
                     List.of("found 3 auto; write;", "found 3 auto compacting; write;", "found 3 auto; tail 3;"),
                     List.of("stop; serve 12; write; stop;"),
                     List.of("rescue 3; expect 123 outdated-survivor", "empty 12; rescue 3")),
+            // The survivor lists only itself, as after kubeadm upgrade.
+            product(
+                    List.of("found 3 auto;", "found 3 auto grown;", "found 3 auto moved;"),
+                    List.of(
+                            "write; rescue 1; list 1 alone; restart 1; write; serve 123; list 1 all; restart 1;"
+                                    + " restart 2; restart 3",
+                            "stop; serve 23; write; idle 2; rescue 1; list 1 alone; idle 12; stop; list 1 all;"
+                                    + " expect 123 outdated-survivor")),
             List.of("found 3 auto; stop; serve 12; write; stop; rescue 3; idle 123; stop; unflag"))),
 
     /** A majority begins anew, and the former member returns. */

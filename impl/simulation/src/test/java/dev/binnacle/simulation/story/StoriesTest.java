@@ -288,6 +288,22 @@ class StoriesTest {
     }
 
     @Test
+    void a_survivor_that_lists_only_itself_begins_no_second_store_beside_a_running_majority() {
+        assertThat(play(
+                        "found 3 auto; write; rescue 1; list 1 alone; restart 1; write; idle 123; serve 123; list 1 all;"
+                                + " restart 1; restart 2; restart 3; expect service"))
+                .isEqualTo(Ending.ALL_SERVE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"idle 2", "stop"})
+    void a_survivor_that_lists_only_itself_waits_for_a_member_with_newer_writes(String before) {
+        assertThat(play("found 3 auto; stop; serve 23; write; " + before + "; rescue 1; list 1 alone; idle 2; idle 12;"
+                        + " stop; list 1 all; expect 123 outdated-survivor"))
+                .isEqualTo(Ending.ALL_WAIT);
+    }
+
+    @Test
     void after_a_restore_an_emptied_member_with_the_state_new_waits_for_its_witness() {
         assertThat(play("found 3 new; snapshot; stop; restore rrr; run 12; empty 2; run 23; expect service"))
                 .isEqualTo(Ending.ALL_SERVE);
