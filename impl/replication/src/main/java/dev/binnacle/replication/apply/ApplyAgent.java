@@ -45,6 +45,10 @@ public final class ApplyAgent<R> implements Agent {
     // written by this agent, read by any thread
     private volatile AppliedState published;
     private volatile DurableState database;
+    private volatile boolean hasNewClientWrite;
+
+    // written once before this agent runs
+    private volatile long watchedAfterIndex = Long.MAX_VALUE;
 
     // owned by this agent
     private long lastIndex;
@@ -101,6 +105,16 @@ public final class ApplyAgent<R> implements Agent {
 
     public long appliedIndex() {
         return published.index();
+    }
+
+    /** Comes before the first entry is applied. */
+    public void watchForClientWriteAfter(long index) {
+        watchedAfterIndex = index;
+    }
+
+    /** Whether {@link #watchForClientWriteAfter} has found one. That is so before the client has its answer. */
+    public boolean hasNewClientWrite() {
+        return hasNewClientWrite;
     }
 
     public DurableState database() {
@@ -197,6 +211,9 @@ public final class ApplyAgent<R> implements Agent {
         }
         if (isOwn) {
             keepResult(proposal, value, null);
+        }
+        if (lastIndex > watchedAfterIndex && !hasNewClientWrite) {
+            hasNewClientWrite = machine.isClientWrite(proposal, ProposalHeader.SIZE_BYTES);
         }
     }
 

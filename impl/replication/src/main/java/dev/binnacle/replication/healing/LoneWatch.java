@@ -69,6 +69,9 @@ public final class LoneWatch {
         this.membersAtStart = storage.membersAfterLog();
         this.lastIndexAtStart = storage.recovered().lastIndex();
         this.isForced = isForced;
+        if (isForced) {
+            node.applier().watchForClientWriteAfter(lastIndexAtStart);
+        }
         // A forgotten flag has acted because this machine was the first to boot. The others have the newest writes.
         admission.callers().tellOfRemovalsIf(() -> !(isForced && isNew() && isAlone()));
     }
@@ -204,8 +207,11 @@ public final class LoneWatch {
                 && admission.record().peers().isEmpty();
     }
 
-    /** Thread-safe. */
+    /** Thread-safe. A write that arrives while the run stops for an objection does not take that objection back. */
     private boolean isNew() {
+        if (isForced && (!node.applier().hasNewClientWrite() || objection.isDone())) {
+            return true;
+        }
         boolean isFirstRun = isForced || membersAtStart.stream().noneMatch(ClusterMember::hasStarted);
         return isFirstRun && node.clock().nowNs() < newUntilNs;
     }

@@ -27,7 +27,7 @@ public final class LoneRules {
         NOTHING,
         /** It has begun empty a moment ago, and clients have written to it. */
         NEW_WRITES,
-        /** An operator has restored it a moment ago, or has forced a new cluster. */
+        /** An operator has restored it a moment ago, or has forced a new cluster that is young or still unused. */
         NEW_RESTORE,
         /** It has data, and has served for longer or in an earlier run. */
         LASTING

@@ -201,6 +201,8 @@ public enum StoryFamily {
                             "; write; force 1; serve 23; write; serve 123; stop; serve 23",
                             "; write; force 1; serve 23; write; run 2; serve 12",
                             "; write; force 1; serve 23; write; stop; idle 1; idle 123; expect 1 own-cluster",
+                            "; write; force 1; serve 23; write; stop;" + " idle 1;".repeat(6)
+                                    + " idle 123; expect 1 own-cluster",
                             "; write; isolate 1; serve 1; grow; grow; write; isolate 1; serve 1",
                             "; write; isolate 1; serve 1; grow; grow; force 1; serve 45; write; serve 145")),
             product(

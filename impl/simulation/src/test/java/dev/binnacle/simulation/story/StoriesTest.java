@@ -282,6 +282,19 @@ class StoriesTest {
     }
 
     @Test
+    void a_forced_member_to_which_no_client_has_written_stops_for_the_majority_after_its_first_minute_too() {
+        assertThat(play("found 3 new; force 1; serve 23; write; stop;" + " idle 1;".repeat(6)
+                        + " idle 123; expect 1 own-cluster"))
+                .isEqualTo(Ending.SOME_WAIT);
+    }
+
+    @Test
+    void a_forced_member_that_is_in_use_serves_on_when_the_majority_returns_after_its_first_minute() {
+        assertThat(play("found 3 new; isolate 1; serve 1;" + " idle 1;".repeat(6) + " idle 123; expect service"))
+                .isEqualTo(Ending.ALL_SERVE);
+    }
+
+    @Test
     void a_rescue_waits_while_another_member_has_writes_that_the_survivor_lacks() {
         assertThat(play("found 3 auto; stop; serve 12; write; stop; rescue 3; expect 123 outdated-survivor"))
                 .isEqualTo(Ending.ALL_WAIT);
