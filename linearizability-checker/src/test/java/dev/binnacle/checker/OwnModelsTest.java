@@ -218,4 +218,22 @@ class OwnModelsTest {
                             && hasOrder(history, model, others, after);
                 });
     }
+
+    @Test
+    void a_model_that_first_uses_the_key_late_in_a_long_history_is_not_split() {
+        Model<Object> lastClaim = new Model<>("last claim", Nil.NIL, call -> owner -> switch (call.function()) {
+            case "claim" -> call.key();
+            case "owns" -> call.result().equals(owner.equals(call.key())) ? owner : null;
+            default -> owner;
+        });
+        List<Shape> shapes = new ArrayList<>();
+        IntStream.range(0, 20_000).forEach(index -> shapes.add(ok("ping", "a", Nil.NIL, Nil.NIL)));
+        shapes.add(ok("claim", "a", Nil.NIL, Nil.NIL));
+        shapes.add(ok("claim", "b", Nil.NIL, Nil.NIL));
+        shapes.add(ok("owns", "a", Nil.NIL, true));
+
+        Report report = Checker.report(inTurn(shapes.toArray(Shape[]::new)), lastClaim, CheckOptions.defaults());
+
+        assertThat(report.verdict()).isEqualTo(Verdict.VIOLATION);
+    }
 }

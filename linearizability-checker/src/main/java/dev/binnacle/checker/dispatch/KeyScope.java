@@ -29,8 +29,6 @@ import java.util.Optional;
  * key, or has operations without one, and must see all operations.
  */
 public final class KeyScope {
-    private static final int PROBED_MAX = 10_000;
-
     private static final long SHORT_SEARCH_NS_MAX = 3_000_000_000L;
 
     private KeyScope() {}
@@ -185,7 +183,7 @@ public final class KeyScope {
             return true;
         }
         Map<Object, S> states = new HashMap<>();
-        for (int operation = 0; operation < Math.min(PROBED_MAX, history.size()); operation++) {
+        for (int operation = 0; operation < history.size(); operation++) {
             Shape shape = history.shape(operation);
             Object otherKey = keys.stream()
                     .filter(key -> key != Nil.NIL && !key.equals(shape.key()))
