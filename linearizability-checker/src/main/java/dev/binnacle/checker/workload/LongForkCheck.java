@@ -6,6 +6,7 @@ import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -47,9 +48,34 @@ final class LongForkCheck {
                 return violation;
             }
         }
+        Optional<WorkloadResult> unwritten = UnwrittenReads.find(
+                history,
+                operations,
+                LongForkCheck::readsOf,
+                read -> !check.written.isEmpty() && !read.value().equals(check.written.get(read.key())));
+        if (unwritten.isPresent()) {
+            return unwritten;
+        }
         return check.hasComparison
                 ? Optional.of(WorkloadResult.valid("No two reads disagree about the order of two writes.", readers))
                 : Optional.empty();
+    }
+
+    /** A history of reads alone says nothing about what was written. */
+    static boolean judgesValues(History history, int[] operations) {
+        return Arrays.stream(operations)
+                .mapToObj(history::shape)
+                .filter(shape -> shape.outcome() != Outcome.REFUSED)
+                .flatMap(shape -> MicroOperation.of(shape, false).stream())
+                .anyMatch(step -> !step.isRead());
+    }
+
+    private static List<MicroOperation> readsOf(Shape shape) {
+        return shape.outcome() == Outcome.OK
+                ? MicroOperation.of(shape, false).stream()
+                        .filter(MicroOperation::isRead)
+                        .toList()
+                : List.of();
     }
 
     /** Returns the first value that the transaction read of each key, unless it had written the key itself. */

@@ -1,5 +1,6 @@
 package dev.binnacle.checker.workload;
 
+import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.cycles.ValueOrders;
 import dev.binnacle.checker.model.MicroOperation;
 import dev.binnacle.checker.model.Values;
@@ -17,14 +18,47 @@ import java.util.stream.Stream;
 
 /**
  * Registers only grow, and nil is less than every number. All reads must fit one order in which that holds, and which
- * has the reads of each client in their order.
+ * has the reads of each client in their order. Only the least value of a register needs no write, because it may be the initial one.
  */
 final class MonotonicCheck {
-    private static final List<String> READS = List.of("read", "r", "get");
+    static final List<String> READS = List.of("read", "r", "get");
 
     private MonotonicCheck() {}
 
     static Optional<WorkloadResult> check(History history, int[] operations, Budget budget) {
+        Optional<WorkloadResult> order = checkOrder(history, operations, budget);
+        return order.filter(result -> result.verdict() == Verdict.VIOLATION)
+                .or(() -> findUnwritten(history, operations))
+                .or(() -> order);
+    }
+
+    /** Whether the history names all writes of the registers that were read. */
+    static boolean judgesValues(History history, int[] operations) {
+        RegisterWrites writes = new RegisterWrites(history, operations);
+        return allReads(history, operations).allMatch(read -> writes.areKnown(read.key()));
+    }
+
+    private static Stream<MicroOperation> allReads(History history, int[] operations) {
+        return Arrays.stream(operations).mapToObj(history::shape).flatMap(shape -> readsOf(shape).stream());
+    }
+
+    private static Optional<WorkloadResult> findUnwritten(History history, int[] operations) {
+        RegisterWrites writes = new RegisterWrites(history, operations);
+        Map<Object, Long> least = new HashMap<>();
+        allReads(history, operations).forEach(read -> least.merge(read.key(), number(read.value()), Math::min));
+        least.replaceAll((register, leastRead) -> writes.valuesOf(register).stream()
+                .mapToLong(MonotonicCheck::number)
+                .reduce(leastRead, Math::min));
+        return UnwrittenReads.find(
+                history,
+                operations,
+                MonotonicCheck::readsOf,
+                read -> writes.areKnown(read.key())
+                        && !writes.valuesOf(read.key()).contains(read.value())
+                        && !read.value().equals(least.get(read.key())));
+    }
+
+    private static Optional<WorkloadResult> checkOrder(History history, int[] operations, Budget budget) {
         ValueOrders orders =
                 new ValueOrders(Arrays.stream(operations).map(history::client).toArray());
         int reads = 0;

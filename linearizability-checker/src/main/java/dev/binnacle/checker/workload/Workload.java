@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The checks of workloads by name. */
@@ -107,7 +108,8 @@ public final class Workload {
                 List.of("whether each transfer moved its amount; only the totals and the accounts are compared");
             case "set-full" -> List.of("whether reads before the last one were late, which the model set forbids");
             case "eventual-counter" -> EventualCounterCheck.notJudged(history);
-            case "monotonic", "long-fork" -> List.of("whether the values that were read are those that were written");
+            case "monotonic" -> unjudgedValues(history, operations -> MonotonicCheck.judgesValues(history, operations));
+            case "long-fork" -> unjudgedValues(history, operations -> LongForkCheck.judgesValues(history, operations));
             case "causal" ->
                 history.shapes().stream()
                                 .anyMatch(shape ->
@@ -116,6 +118,12 @@ public final class Workload {
                         : List.of();
             default -> List.of();
         };
+    }
+
+    private static List<String> unjudgedValues(History history, Predicate<int[]> judgesValues) {
+        return history.operationsByKey().stream().allMatch(judgesValues)
+                ? List.of()
+                : List.of("whether the values that were read are those that were written");
     }
 
     /** Returns the position of each call and return among the events, by {@link History#eventOf}. */

@@ -297,4 +297,42 @@ class VerdictsOfOptionsTest {
         assertThat(check(operations, options + " --quiet").code).isZero();
         assertThat(check(operations, options + " --quiet --time-limit 0s").code).isEqualTo(2);
     }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "long-fork | 0 txn [[:w :x 1]]; 1 txn [[:r :x 7] [:r :y nil]]; 2 txn [[:r :x 7] [:r :y nil]]",
+                "long-fork | 0 txn [[:w :x 1]]; 1 txn [[:r :x 1] [:r :y nil]]; 2 txn [[:r :x 1] [:r :y 7]]",
+                "long-fork | 0 txn [[:w :x 1] [:r :x 7]]; 1 txn [[:r :x 1] [:r :y nil]]; 2 txn [[:r :x 1] [:r :y nil]]",
+                "monotonic | 0 write 1; 1 read 1; 1 read 7",
+                "monotonic | 0 write 1; 1 read 7; 1 read 7",
+                "monotonic | 1 read 6; 1 read 7; 0 write 8",
+                "monotonic | 0 txn [[:w :x 7]]; 1 txn [[:r :y 0]]; 1 txn [[:r :y 7]]"
+            })
+    void a_read_of_a_value_that_nobody_wrote_is_a_violation(String workload, String operations) throws IOException {
+        Output output = check(operations, "--model " + workload);
+
+        assertThat(output.text).startsWith("VIOLATION").contains("read 7", "which nobody wrote");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "monotonic | 1 read 5; 0 write 7; 1 read 7 | true",
+                "monotonic | 1 read {:x 0}; 0 write {:x 7}; 1 read {:x 7} | true",
+                "monotonic | 1 read 5; 1 read 7 | false",
+                "monotonic | 0 write 1; 0 add 6; 1 read 7; 1 read 7 | false",
+                "monotonic | 0 write 1; 0 inc nil -> 7; 1 read 7 | false",
+                "long-fork | 0 txn [[:w :x 7]]; 1 txn [[:r :x 7] [:r :y nil]]; 2 txn [[:r :x 7] [:r :y nil]] | true",
+                "long-fork | 1 txn [[:r :x 7] [:r :y nil]]; 2 txn [[:r :x 7] [:r :y nil]] | false"
+            })
+    void initial_values_increments_and_histories_without_writes_pass(
+            String workload, String operations, boolean judgesValues) throws IOException {
+        Output output = check(operations, "--model " + workload);
+
+        assertThat(output.code).as(output.text).isZero();
+        assertThat(output.text.contains("Not judged: whether the values")).isEqualTo(!judgesValues);
+    }
 }

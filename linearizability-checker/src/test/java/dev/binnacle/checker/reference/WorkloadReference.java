@@ -35,11 +35,19 @@ final class WorkloadReference {
                                                     .count()
                                             <= 1;
                         case "long-fork" ->
-                            reads.stream().allMatch(one -> reads.stream().allMatch(other -> agree(one, other)));
+                            reads.stream().allMatch(one -> reads.stream().allMatch(other -> agree(one, other)))
+                                    && reads.stream()
+                                            .allMatch(read -> unwritten(workload, read, ofKey)
+                                                    .isEmpty());
                         case "eventual-counter" ->
                             finalReads(ofKey).stream().allMatch(read -> isSum(count(read), additions(ofKey)));
                         case "set-full" -> isFullSet(ofKey, reads);
-                        default -> reads.stream().noneMatch(WorkloadReference::shrinks) && canGrow(reads);
+                        default ->
+                            reads.stream().noneMatch(WorkloadReference::shrinks)
+                                    && canGrow(reads)
+                                    && reads.stream()
+                                            .allMatch(read -> unwritten(workload, read, ofKey)
+                                                    .isEmpty());
                     };
                 })
                 .reduce(true, Boolean::logicalAnd);
@@ -49,6 +57,51 @@ final class WorkloadReference {
         return calls.stream()
                 .filter(call -> call.is("ok") && call.f().equals("read"))
                 .toList();
+    }
+
+    /** Returns the steps of a read whose value has no write, if the history names the values of its writes. */
+    static List<List<?>> unwritten(String workload, Call read, List<Call> calls) {
+        List<List<?>> writes = calls.stream()
+                .filter(call -> !call.f().equals("read") || workload.equals("long-fork"))
+                .flatMap(call ->
+                        allSteps("w", call.is("ok") && call.result() instanceof List ? call.result() : call.argument()))
+                .filter(step -> step.get(0).equals("w"))
+                .toList();
+        List<List<?>> known = Stream.concat(
+                        writes.stream(), reads(calls).stream().flatMap(each -> allSteps("r", each.result())))
+                .toList();
+        boolean isMonotonic = workload.equals("monotonic");
+        if (writes.isEmpty()
+                || (isMonotonic
+                        && (calls.stream()
+                                        .anyMatch(call -> List.of("add", "inc", "increment")
+                                                .contains(call.f()))
+                                || writes.stream().anyMatch(write -> !(write.get(2) instanceof Long))))) {
+            return List.of();
+        }
+        boolean hasUnnamedWrite = writes.stream().anyMatch(write -> write.get(1) == null);
+        return allSteps("r", read.result())
+                .filter(step -> step.get(0).equals("r") && step.get(2) != null)
+                .filter(step ->
+                        writes.stream().noneMatch(write -> write.subList(1, 3).equals(step.subList(1, 3))))
+                .filter(step -> !isMonotonic || (hasUnnamedWrite == (step.get(1) == null) && !isLeast(step, known)))
+                .toList();
+    }
+
+    private static boolean isLeast(List<?> step, List<List<?>> steps) {
+        return steps.stream()
+                .filter(other -> Objects.equals(other.get(1), step.get(1)))
+                .allMatch(other -> other.get(2) instanceof Long value && value >= (Long) step.get(2));
+    }
+
+    private static Stream<List<?>> allSteps(String function, @Nullable Object value) {
+        if (value instanceof Map<?, ?> registers) {
+            return registers.entrySet().stream().map(each -> Arrays.asList(function, each.getKey(), each.getValue()));
+        }
+        return value instanceof List<?> steps
+                        && steps.stream().allMatch(step -> step instanceof List<?> parts && parts.size() == 3)
+                ? steps.stream().map(step -> (List<?>) step)
+                : Stream.<List<?>>of(Arrays.asList(function, null, value));
     }
 
     /** Returns the accounts of a read that no transfer can have opened or closed. */

@@ -190,6 +190,14 @@ final class WorkloadSentences {
                         && !parts.is(4, "nil")
                         && parts.is(2, valueOf(facts.call(parts, 1), parts.text(0)))
                         && parts.is(4, valueOf(facts.call(parts, 3), parts.text(0))));
+        forms.add(
+                "% read %, which nobody wrote.",
+                (facts, parts) ->
+                        WorkloadReference.unwritten(facts.workload, facts.call(parts, 0), facts.calls()).stream()
+                                .anyMatch(step -> parts.is(
+                                        1,
+                                        text(step.get(2))
+                                                + (step.get(1) == null ? "" : " from key " + text(step.get(1))))));
         String saw = "% saw the write of key % but not that of key %";
         forms.add(
                 "Long fork: " + saw + ", and " + saw + ".",
