@@ -194,8 +194,7 @@ final class ClientThread<C> {
         if (name.isEmpty()) {
             name = all.newName(node());
         }
-        openCall = new HistoryFile.OpenCall(
-                name, node(), function, fields + (turns.isFinal() ? ",\"final\":true" : ""), clock.nowNs());
+        openCall = new HistoryFile.OpenCall(name, node(), function, fields, turns.isFinal(), clock.nowNs());
     }
 
     private synchronized void end(HistoryFile.Ending ending, long returnNs, String result) {

@@ -4,7 +4,6 @@ import dev.binnacle.harness.nemesis.RunClock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +26,6 @@ final class Clients<C> implements AutoCloseable {
 
     /** While so many threads hang for good, no new one is started. */
     private static final int HANGING_THREADS_MAX = 1_000;
-
-    /** Once a final read has succeeded, the other nodes have this long. Some systems answer only at their leader. */
-    private static final Duration OTHER_FINAL_READS_LIMIT = Duration.ofSeconds(5);
 
     private final Plan<C> plan;
     private final NodeCluster cluster;
@@ -204,11 +200,7 @@ final class Clients<C> implements AutoCloseable {
     List<Node> readFinally() {
         List<Turns<C>> readers = cluster.nodes().stream().map(this::add).toList();
         Predicate<Turns<C>> hasRead = turns -> turns.hasSucceededSince(0, 0);
-        if (await(() -> readers.stream().anyMatch(hasRead), plan.recoveryTimeout)) {
-            await(
-                    () -> readers.stream().allMatch(hasRead),
-                    Collections.min(List.of(OTHER_FINAL_READS_LIMIT, plan.recoveryTimeout)));
-        }
+        await(() -> readers.stream().allMatch(hasRead), plan.recoveryTimeout);
         stop();
         return readers.stream().filter(hasRead.negate()).map(Turns::node).toList();
     }

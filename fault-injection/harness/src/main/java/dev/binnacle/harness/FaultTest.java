@@ -65,7 +65,11 @@ public final class FaultTest<C> {
         return this;
     }
 
-    /** Sets what a client of each node does at the end, when all faults are over and the other clients have stopped. */
+    /**
+     * Sets what a client of each node does at the end, when all faults are over and the other clients have stopped. It
+     * is repeated until it returns normally, and the run is undecided if it never does at some node. At a node that
+     * serves no reads, let it return without a call, or catch the refusal.
+     */
     public FaultTest<C> finalRead(Operation<C> read) {
         plan.finalRead = read;
         return this;

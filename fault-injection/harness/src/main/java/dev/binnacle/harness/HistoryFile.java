@@ -41,12 +41,13 @@ final class HistoryFile implements AutoCloseable {
     }
 
     /** @param fields the JSON of the key and the argument */
-    record OpenCall(String client, Node node, String function, String fields, long callNs) {}
+    record OpenCall(String client, Node node, String function, String fields, boolean isFinal, long callNs) {}
 
     private final Writer out;
     private final long[] counts = new long[Ending.values().length];
     private final Map<String, Boolean> hasSucceeded = new TreeMap<>(); // by function
     private final Set<String> answeringNodes = new HashSet<>();
+    private final Set<String> finallyAnsweringNodes = new HashSet<>();
     private final Map<String, Long> errorCounts = new HashMap<>();
     private @Nullable IOException failure;
 
@@ -69,6 +70,7 @@ final class HistoryFile implements AutoCloseable {
     /** @param result its JSON; empty if there is none */
     void addCall(OpenCall call, Ending ending, long returnNs, String result) {
         String line = "{\"client\":\"" + call.client() + "\",\"f\":" + JsonValues.of(call.function()) + call.fields()
+                + (call.isFinal() ? ",\"final\":true" : "")
                 + (result.isEmpty() ? "" : ",\"result\":" + result)
                 + ",\"call\":" + call.callNs()
                 + (ending == Ending.INFO ? "" : ",\"return\":" + returnNs)
@@ -79,6 +81,9 @@ final class HistoryFile implements AutoCloseable {
             hasSucceeded.merge(call.function(), ending == Ending.OK, Boolean::logicalOr);
             if (ending == Ending.OK || ending == Ending.REFUSED) {
                 answeringNodes.add(call.node().name());
+                if (call.isFinal()) {
+                    finallyAnsweringNodes.add(call.node().name());
+                }
             }
         }
     }
@@ -137,6 +142,10 @@ final class HistoryFile implements AutoCloseable {
 
     synchronized boolean hasAnswered(String node) {
         return answeringNodes.contains(node);
+    }
+
+    synchronized boolean hasAnsweredFinally(Node node) {
+        return finallyAnsweringNodes.contains(node.name());
     }
 
     /** The numbers of calls, and the most frequent errors. */

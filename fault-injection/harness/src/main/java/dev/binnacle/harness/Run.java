@@ -113,11 +113,22 @@ final class Run<C> {
                 && clients.abortion().isEmpty()
                 && !Thread.currentThread().isInterrupted()) {
             clients.await(() -> false, plan.quietTime);
-            List<Node> silent = clients.readFinally();
-            if (silent.size() == plan.nodes.count()) {
-                evidence.addProblem("the final read has succeeded at no node");
-            } else {
-                silent.forEach(node -> evidence.addNotJudged("the final state of " + node + ", whose read has failed"));
+            judgeFinalReads(cluster.nodes(), clients.readFinally(), history);
+        }
+    }
+
+    /** A silent node may be the one that has lost a write, so only the test itself can leave a node out. */
+    private void judgeFinalReads(List<Node> nodes, List<Node> silent, HistoryFile history) {
+        if (nodes.stream().noneMatch(node -> !silent.contains(node) && history.hasAnsweredFinally(node))) {
+            evidence.addProblem("the final read has succeeded at no node");
+            return;
+        }
+        for (Node node : nodes) {
+            if (silent.contains(node)) {
+                evidence.addProblem("the final read has not succeeded at " + node
+                        + "; raise recoveryTimeout, or let finalRead return normally at a node that serves no reads");
+            } else if (!history.hasAnsweredFinally(node)) {
+                evidence.addNotJudged("the final state of " + node + ", which finalRead has left out");
             }
         }
     }

@@ -228,4 +228,40 @@ class VerdictTest {
 
         assertThat(runs.get(0)).isEqualTo(runs.get(1));
     }
+
+    @Test
+    void a_final_read_that_fails_at_one_node_is_undecided() {
+        FaultTest<Node> test = readsAndWrites()
+                .recoveryTimeout(Duration.ofSeconds(3))
+                .finalRead((node, op) -> op.read("read", () -> {
+                    if (node.number() == 2) {
+                        throw new IOException("the data is damaged");
+                    }
+                    return register.get();
+                }));
+
+        assertThatThrownBy(test::run)
+                .hasMessageStartingWith("UNDECIDED")
+                .hasMessageContainingAll("the final read has not succeeded at n2", "let finalRead return");
+    }
+
+    @Test
+    void a_final_read_may_leave_out_a_node_that_serves_no_reads() {
+        FaultTest<Node> test = readsAndWrites().finalRead((node, op) -> {
+            if (node.number() == 1) {
+                op.read("read", register::get);
+            }
+        });
+
+        assertThat(test.run().text()).startsWith("LINEARIZABLE").contains("the final state of n2");
+    }
+
+    @Test
+    void a_final_read_that_leaves_out_every_node_is_undecided() {
+        FaultTest<Node> test = readsAndWrites().finalRead((node, op) -> {});
+
+        assertThatThrownBy(test::run)
+                .hasMessageStartingWith("UNDECIDED")
+                .hasMessageContaining("the final read has succeeded at no node");
+    }
 }
