@@ -113,8 +113,12 @@ final class CampaignPlan {
         }
         CampaignScenario defaults = defaults(seed, DEFAULT_WORKLOADS, DEFAULT_KUBERNETES_WORKLOADS);
         try {
+            String text = TextFile.read(file);
             return new PlannedRun(
-                    "scenario " + file.getFileName(), ScenarioParser.parse(TextFile.read(file), defaults), true);
+                    "scenario " + file.getFileName(),
+                    ScenarioParser.parse(text, defaults),
+                    true,
+                    ScenarioParser.fixedFaults(text, defaults));
         } catch (IllegalArgumentException e) {
             throw new IOException(file + ": " + e.getMessage(), e);
         }
@@ -179,6 +183,6 @@ final class CampaignPlan {
                 TimeUnit.MILLISECONDS.toNanos(atMs),
                 List.of(BackupTargetFault.NAME),
                 TimeUnit.MILLISECONDS.toNanos(quarterMs)));
-        return new PlannedRun(run.title(), scenario.withFaults(faults), run.isRequested());
+        return new PlannedRun(run.title(), scenario.withFaults(faults), run.isRequested(), run.fixedFaults());
     }
 }

@@ -35,6 +35,7 @@ import dev.binnacle.harness.host.HostCapabilities;
 import dev.binnacle.harness.injection.FaultContext;
 import dev.binnacle.harness.nemesis.FaultRecord;
 import dev.binnacle.harness.nemesis.RunClock;
+import dev.binnacle.harness.nemesis.ScheduledFault;
 import dev.binnacle.history.MalformedHistoryException;
 import dev.binnacle.reports.run.OutcomeCounts;
 import dev.binnacle.reports.run.RunVerdict;
@@ -66,6 +67,7 @@ final class CampaignRun {
     private final TestEnvironment environment;
     private final String title;
     private final boolean isRequested;
+    private final List<ScheduledFault> fixedFaults;
     private final CampaignScenario scenario;
     private final Path directory;
     private final @Nullable NeighbourRun neighbourRun; // takes over a scenario with generated clients
@@ -82,6 +84,7 @@ final class CampaignRun {
     CampaignRun(TestEnvironment environment, PlannedRun plannedRun, Path directory) {
         this.environment = environment;
         this.isRequested = plannedRun.isRequested();
+        this.fixedFaults = plannedRun.fixedFaults();
         this.title = plannedRun.title() + ", on " + environment.system().name();
         this.scenario = plannedRun.scenario();
         this.directory = directory;
@@ -268,7 +271,7 @@ final class CampaignRun {
                 .filter(fault -> isRequested || fault.affected().fault().equals(BackupTargetFault.NAME))
                 .toList();
         return RunChecks.unlessLeftOut(
-                RunChecks.coverage(faultRecords, scenario.faults().size()), requested);
+                RunChecks.coverage(faultRecords, scenario.faults().size()), requested, fixedFaults);
     }
 
     private ValidatorResult checkRestore(CampaignCluster cluster, RunClock runClock) {

@@ -3,6 +3,7 @@ package dev.binnacle.faults.checks;
 import dev.binnacle.faults.cluster.MemberBuilds;
 import dev.binnacle.faults.recording.RequestCoverage;
 import dev.binnacle.harness.nemesis.FaultRecord;
+import dev.binnacle.harness.nemesis.ScheduledFault;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import dev.binnacle.reports.run.ValidatorResult.Evidence;
@@ -121,13 +122,25 @@ public final class RunChecks {
                 .withEvidence(evidence);
     }
 
-    /** The coverage is UNKNOWN if a fault that the user has asked for was skipped each time that it was due. */
-    public static ValidatorResult unlessLeftOut(ValidatorResult coverage, List<FaultRecord> requested) {
+    /**
+     * The coverage is UNKNOWN if a fault that the user has asked for was left out. One that the seed has drawn again and
+     * again needs only one injection, because a draw may fall into a time at which its target is down.
+     *
+     * @param fixed the faults that the user has given a time, of which none may be skipped
+     */
+    public static ValidatorResult unlessLeftOut(
+            ValidatorResult coverage, List<FaultRecord> requested, List<ScheduledFault> fixed) {
         Map<String, String> reasons = new TreeMap<>();
         requested.forEach(fault -> reasons.merge(
                 String.join(" ", fault.scheduled().words()),
                 fault.skipReason(),
                 (first, later) -> later.isEmpty() ? later : first));
+        Set<ScheduledFault> required = Set.copyOf(fixed);
+        requested.stream()
+                .filter(fault -> !fault.isInjected() && required.contains(fault.scheduled()))
+                .filter(fault ->
+                        "".equals(reasons.get(String.join(" ", fault.scheduled().words()))))
+                .forEach(fault -> reasons.put(fault.scheduled().toString(), fault.skipReason()));
         List<String> leftOut = reasons.entrySet().stream()
                 .filter(fault -> !fault.getValue().isEmpty())
                 .map(fault -> "'" + fault.getKey() + "' (" + fault.getValue() + ")")

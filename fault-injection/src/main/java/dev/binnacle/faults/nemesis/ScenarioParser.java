@@ -58,6 +58,17 @@ public final class ScenarioParser {
      * @throws IllegalArgumentException with the malformed line and the reason
      */
     public static CampaignScenario parse(String text, CampaignScenario defaults) {
+        ScenarioParser parser = parseLines(text, defaults);
+        parser.repeatedLines.forEach(parser::drawRepeatedFaults);
+        return parser.scenario();
+    }
+
+    /** Returns those faults of {@link #parse} that have a line {@code at} of their own. */
+    public static List<ScheduledFault> fixedFaults(String text, CampaignScenario defaults) {
+        return List.copyOf(parseLines(text, defaults).faults);
+    }
+
+    private static ScenarioParser parseLines(String text, CampaignScenario defaults) {
         if (text.replaceAll("#.*", "").isBlank()) {
             throw new IllegalArgumentException(
                     "the scenario is empty; add a line such as 'workloads register' or 'at 5s kill one for 2s'");
@@ -73,8 +84,7 @@ public final class ScenarioParser {
                 throw new IllegalArgumentException("line " + number + ", '" + line.strip() + "': " + e.getMessage(), e);
             }
         }
-        parser.repeatedLines.forEach(parser::drawRepeatedFaults);
-        return parser.scenario();
+        return parser;
     }
 
     private void parseLine(String line) {

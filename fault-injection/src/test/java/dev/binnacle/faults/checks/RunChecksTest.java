@@ -77,13 +77,26 @@ class RunChecksTest {
         List<FaultRecord> withoutPowerCut = List.of(kill, faultRecord("power-cut", "it needs root", null, null));
         List<FaultRecord> withOneOfTwoKills = List.of(faultRecord("kill", "it is not running", null, null), kill);
 
-        ValidatorResult result = RunChecks.unlessLeftOut(RunChecks.coverage(withoutPowerCut, 2), withoutPowerCut);
+        ValidatorResult result =
+                RunChecks.unlessLeftOut(RunChecks.coverage(withoutPowerCut, 2), withoutPowerCut, List.of());
 
         assertThat(result.verdict()).isEqualTo(RunVerdict.UNKNOWN);
         assertThat(result.summary()).contains("'power-cut", "(it needs root)", "campaign doctor");
-        assertThat(RunChecks.unlessLeftOut(RunChecks.coverage(withOneOfTwoKills, 2), withOneOfTwoKills)
+        assertThat(RunChecks.unlessLeftOut(RunChecks.coverage(withOneOfTwoKills, 2), withOneOfTwoKills, List.of())
                         .verdict())
                 .isEqualTo(RunVerdict.VALID);
+    }
+
+    @Test
+    void a_fault_with_a_time_of_its_own_is_not_made_up_for_by_another_of_its_kind() {
+        FaultRecord skipped = faultRecord("kill", "it is not running", null, null);
+        List<FaultRecord> kills = List.of(faultRecord("kill", "", VERIFIED, VERIFIED), skipped);
+
+        ValidatorResult result =
+                RunChecks.unlessLeftOut(RunChecks.coverage(kills, 2), kills, List.of(skipped.scheduled()));
+
+        assertThat(result.verdict()).isEqualTo(RunVerdict.UNKNOWN);
+        assertThat(result.summary()).contains("'at 0s kill", "(it is not running)", "take it out of the scenario");
     }
 
     @Test

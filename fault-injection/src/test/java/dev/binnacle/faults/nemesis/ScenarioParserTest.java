@@ -114,4 +114,15 @@ class ScenarioParserTest {
         assertThatThrownBy(() -> ScenarioParser.parse("run 600m\nevery 1ms one of transfer", DEFAULTS))
                 .hasMessageContaining("the limit of 1000000 faults");
     }
+
+    @Test
+    void only_faults_with_a_line_of_their_own_are_fixed() {
+        String text = "every 1s one of kill one for 1s\nat 2500ms kill one for 1s..5s";
+        CampaignScenario defaults = new CampaignScenario(1, 3, 10 * SECOND_NS, 1, List.of(), List.of());
+
+        List<ScheduledFault> fixed = ScenarioParser.fixedFaults(text, defaults);
+
+        assertThat(fixed).extracting(ScheduledFault::atNs).containsExactly(5 * SECOND_NS / 2);
+        assertThat(ScenarioParser.parse(text, defaults).faults()).hasSize(10).containsAll(fixed);
+    }
 }
