@@ -17,13 +17,19 @@ import dev.binnacle.etcd.api.LockGrpc;
 import dev.binnacle.etcd.api.LockRequest;
 import dev.binnacle.etcd.api.ProclaimRequest;
 import dev.binnacle.etcd.api.PutRequest;
+import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.ResignRequest;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.api.UnlockRequest;
+import dev.binnacle.etcd.api.WatchCreateRequest;
+import dev.binnacle.etcd.api.WatchGrpc;
+import dev.binnacle.etcd.api.WatchRequest;
+import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.Poll;
 import io.grpc.Context;
+import io.grpc.stub.BlockingClientCall;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -251,5 +257,48 @@ class HistoryTest {
                         .setRequestPut(PutRequest.newBuilder().setKey(copyFromUtf8(key))))
                 .addFailure(RequestOp.newBuilder().setRequestRange(Clients.localRead(key)))
                 .build();
+    }
+
+    @Test
+    void streamed_reads_and_watches_with_filters_cause_no_false_violation() throws Exception {
+        try (EtcdCluster etcd = EtcdCluster.ofMembers(1)) {
+            EtcdClient client = clients.of(etcd.leader());
+            ByteString from = copyFromUtf8("k");
+            ByteString to = copyFromUtf8("l");
+            BlockingClientCall<WatchRequest, WatchResponse> stream =
+                    WatchGrpc.newBlockingV2Stub(client.channel()).watch();
+            for (var filter : Stream.of(WatchCreateRequest.FilterType.NOPUT, WatchCreateRequest.FilterType.NODELETE)
+                    .toList()) {
+                stream.write(WatchRequest.newBuilder()
+                        .setCreateRequest(WatchCreateRequest.newBuilder()
+                                .setKey(from)
+                                .setRangeEnd(to)
+                                .addFilters(filter))
+                        .build());
+                stream.read();
+            }
+            for (int index = 0; index < 30; index++) {
+                client.put("k" + index, "v" + index);
+            }
+
+            assertThat(client.kv()
+                            .rangeStream(RangeRequest.newBuilder()
+                                    .setKey(from)
+                                    .setRangeEnd(to)
+                                    .build()))
+                    .toIterable()
+                    .hasSizeGreaterThan(1);
+            client.kv()
+                    .deleteRange(DeleteRangeRequest.newBuilder()
+                            .setKey(from)
+                            .setRangeEnd(to)
+                            .build());
+            for (int events = 0; events < 60; ) {
+                events += stream.read().getEventsCount();
+            }
+
+            etcd.history().verifyLiveness(Duration.ofSeconds(30));
+            etcd.history().verify();
+        }
     }
 }

@@ -16,6 +16,7 @@ import dev.binnacle.etcd.api.PutRequest;
 import dev.binnacle.etcd.api.PutResponse;
 import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.RangeResponse;
+import dev.binnacle.etcd.api.RangeStreamResponse;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.api.TxnResponse;
 import dev.binnacle.translation.CallReader;
@@ -52,11 +53,17 @@ record CallMapper(CallReader reader) {
 
     /** Returns nothing for other calls, and for those whose outcome says nothing about the store. */
     List<Exchange> exchanges(RecordedCall call) {
-        Parsers parsers = METHODS.get(call.method);
+        boolean isStream = call.method.equals("KV/RangeStream");
+        Parsers parsers = METHODS.get(isStream ? "KV/Range" : call.method);
         if (parsers == null) {
             return List.of();
         }
-        Optional<? extends Message> response = call.response(parsers.response);
+        Optional<? extends Message> response = isStream ? mergedChunks(call) : call.response(parsers.response);
+        if (isStream
+                && response.isEmpty()
+                && call.response(RangeStreamResponse.parser()).isPresent()) {
+            return List.of(); // it was cut off
+        }
         return call.request(parsers.request).stream()
                 .flatMap(request -> (response.isPresent()
                                 ? reader.answered(request, response.get())
@@ -65,6 +72,13 @@ record CallMapper(CallReader reader) {
                 .map(each ->
                         new Exchange(call.connection, call.callNs, call.returnNs(), each.request(), each.response()))
                 .toList();
+    }
+
+    /** Only the last chunk has a header, so a stream without one is incomplete. */
+    private static Optional<RangeResponse> mergedChunks(RecordedCall call) {
+        RangeResponse.Builder merged = RangeResponse.newBuilder();
+        call.responses(RangeStreamResponse.parser()).forEach(chunk -> merged.mergeFrom(chunk.getRangeResponse()));
+        return merged.hasHeader() || call.status().isOk() ? Optional.of(merged.build()) : Optional.empty();
     }
 
     /** Returns the request if it is a grant or a compaction. No revision shows whether these took effect. */

@@ -22,9 +22,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -38,6 +40,7 @@ public final class HistoryVerifier {
     private final HistoryBuilder history = new HistoryBuilder();
     private final List<Exchange> exchanges = new ArrayList<>();
     private final List<Watch> watches = new ArrayList<>();
+    private final Map<RecordedCall, List<ConfirmedWatch>> filteredWatches = new LinkedHashMap<>();
     private final NavigableMap<Long, Long> seenNs =
             new TreeMap<>(); // when a response first had this revision or a later one
     private final NavigableMap<Long, List<EtcdRequest.Step>> changes;
@@ -61,7 +64,7 @@ public final class HistoryVerifier {
                 call.responses(LeaderResponse.parser())
                         .forEach(leader -> seenNs.merge(LockRules.revisionOf(leader), call.returnNs(), Math::min));
             }
-            int watchesLeftOut = WatchMapper.createdCount(call);
+            int watchesLeftOut = WatchMapper.createdCount(call) - addFilteredWatches(call, log);
             for (Watch watch : WatchMapper.watches(call)) {
                 watchesLeftOut -= isInSnapshot(watch.start(), log) ? 0 : 1;
                 if (!watch.responses().isEmpty() && !isInSnapshot(watch.start(), log)) {
@@ -95,6 +98,28 @@ public final class HistoryVerifier {
         boolean hasRefusal =
                 exchanges.stream().anyMatch(each -> !each.response().error().isEmpty());
         changes = log.through(Math.max(seenNs.lastKey(), hasRefusal ? log.lastRevision() : 0));
+    }
+
+    /** The checker's model has no filters, so these watches are compared with the changes. Returns their number. */
+    private int addFilteredWatches(RecordedCall call, ChangeLog log) {
+        List<ConfirmedWatch> filtered = WatchMapper.filteredWatches(call).stream()
+                .filter(each -> !isInSnapshot(each.watch().start(), log))
+                .toList();
+        for (ConfirmedWatch each : filtered) {
+            filteredWatches.put(call, filtered);
+            if (each.lastDue() > 0) {
+                seenNs.merge(each.lastDue(), call.returnNs(), Math::min);
+            }
+        }
+        return filtered.size();
+    }
+
+    private Optional<String> findWrongFilteredEvent() {
+        return filteredWatches.entrySet().stream()
+                .flatMap(call -> call.getValue().stream()
+                        .flatMap(watch -> watch.findWrongEvent(changes).stream())
+                        .map(sentence -> "Client " + call.getKey().connection + "'s " + sentence))
+                .findFirst();
     }
 
     private static boolean isRefusedTransaction(RecordedCall call) {
@@ -133,6 +158,7 @@ public final class HistoryVerifier {
             Report checked = report;
             report = new LockRules(calls, verifier.exchanges, new KeyLifetimes(verifier.changes), log, latestRevision)
                     .findViolation()
+                    .or(verifier::findWrongFilteredEvent)
                     .map(sentence -> violation(checked, sentence))
                     .orElse(checked);
         }

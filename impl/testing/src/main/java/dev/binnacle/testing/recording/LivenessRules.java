@@ -60,19 +60,14 @@ public final class LivenessRules {
                                 + "' did not get the event of revision " + revision));
     }
 
-    private Optional<Long> firstMissing(WatchMapper.LiveWatch live) {
+    private Optional<Long> firstMissing(ConfirmedWatch live) {
         Set<Long> received = live.watch().responses().stream()
                 .flatMap(response -> response.events().stream())
                 .map(event -> event.keyValue().mod())
                 .collect(Collectors.toSet());
         return changes.entrySet().stream()
                 .filter(change -> change.getKey() >= live.firstRevision() && !received.contains(change.getKey()))
-                .filter(change -> change.getValue().stream()
-                        .anyMatch(step -> live.watch()
-                                .covers(
-                                        step instanceof EtcdRequest.Put put
-                                                ? put.key()
-                                                : ((EtcdRequest.Delete) step).key())))
+                .filter(change -> change.getValue().stream().anyMatch(live::wants))
                 .map(Map.Entry::getKey)
                 .findFirst();
     }

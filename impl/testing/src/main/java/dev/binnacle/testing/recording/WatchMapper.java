@@ -13,14 +13,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Translates the watches on a stream for the checker, except those with filters. Progress of a whole stream is left
+ * Translates the watches on a stream for the checker. Progress of a whole stream is left
  * out, because it does not say which of the watches existed when it was requested.
  */
 final class WatchMapper {
     private WatchMapper() {}
-
-    /** A watch that is not canceled, with the first revision whose events it must get. */
-    record LiveWatch(Watch watch, long firstRevision) {}
 
     /** @param messages all that were sent to the watch, from its confirmation on */
     private record CreatedWatch(
@@ -43,19 +40,35 @@ final class WatchMapper {
         }
     }
 
+    /** Returns the watches without filters, which the checker's model has. */
     static List<Watch> watches(RecordedCall call) {
-        return created(call).stream().map(WatchMapper::watch).toList();
+        return created(call).stream()
+                .filter(each -> each.request.getFiltersCount() == 0)
+                .map(WatchMapper::watch)
+                .toList();
     }
 
-    static List<LiveWatch> liveWatches(RecordedCall call) {
+    static List<ConfirmedWatch> filteredWatches(RecordedCall call) {
+        return created(call).stream()
+                .filter(each -> each.request.getFiltersCount() > 0)
+                .map(WatchMapper::confirmed)
+                .toList();
+    }
+
+    /** Returns the watches that are not canceled. */
+    static List<ConfirmedWatch> liveWatches(RecordedCall call) {
         return created(call).stream()
                 .filter(each -> each.messages.stream().noneMatch(WatchResponse::getCanceled))
-                .map(each -> new LiveWatch(
-                        watch(each),
-                        each.request.getStartRevision() > 0
-                                ? each.request.getStartRevision()
-                                : each.messages.get(0).getHeader().getRevision() + 1))
+                .map(WatchMapper::confirmed)
                 .toList();
+    }
+
+    private static ConfirmedWatch confirmed(CreatedWatch watch) {
+        long start = watch.request.getStartRevision();
+        return new ConfirmedWatch(
+                watch(watch),
+                start > 0 ? start : watch.messages.get(0).getHeader().getRevision() + 1,
+                watch.request.getFiltersList());
     }
 
     /** Whether the member has not answered some request to create a watch. */
@@ -93,9 +106,7 @@ final class WatchMapper {
                 watch.add(response);
             }
         }
-        return all.stream()
-                .filter(watch -> watch.request.getFiltersCount() == 0)
-                .toList();
+        return all;
     }
 
     /** Returns the number of watches that the member has accepted on the stream, whatever their options. */

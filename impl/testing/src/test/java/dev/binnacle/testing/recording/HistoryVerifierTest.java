@@ -1,6 +1,8 @@
 package dev.binnacle.testing.recording;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
+import static dev.binnacle.etcd.api.WatchCreateRequest.FilterType.NODELETE;
+import static dev.binnacle.etcd.api.WatchCreateRequest.FilterType.NOPUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +12,7 @@ import dev.binnacle.etcd.api.KeyValue;
 import dev.binnacle.etcd.api.LeaseKeepAliveResponse;
 import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.RangeResponse;
+import dev.binnacle.etcd.api.RangeStreamResponse;
 import dev.binnacle.etcd.api.ResponseHeader;
 import dev.binnacle.etcd.api.WatchCreateRequest;
 import dev.binnacle.etcd.api.WatchRequest;
@@ -147,5 +150,52 @@ class HistoryVerifierTest {
     void a_pass_names_the_responses_that_were_not_judged() {
         assertThat(verifyPartialRead(RangeRequest.newBuilder(), 1, SECOND))
                 .containsExactly("the responses to 1 call of Lease/LeaseKeepAlive");
+    }
+
+    private List<String> verifyStream(KeyValue result) {
+        return verify(
+                "KV/RangeStream",
+                RangeRequest.newBuilder().setKey(copyFromUtf8("k")).build(),
+                chunk(RangeResponse.newBuilder().addKvs(result)),
+                chunk(RangeResponse.newBuilder()
+                        .setHeader(ResponseHeader.newBuilder().setRevision(3))
+                        .setCount(1)));
+    }
+
+    private static RangeStreamResponse chunk(RangeResponse.Builder part) {
+        return RangeStreamResponse.newBuilder().setRangeResponse(part).build();
+    }
+
+    @Test
+    void the_chunks_of_a_stream_are_judged_as_one_read() {
+        assertThat(verifyStream(SECOND)).noneMatch(phrase -> phrase.contains("RangeStream"));
+        assertThatThrownBy(() -> verifyStream(FIRST)).hasMessageContaining("WRONG_READ");
+    }
+
+    private List<String> verifyFiltered(WatchCreateRequest.FilterType filter, KeyValue... keys) {
+        return verify(
+                "Watch/Watch",
+                WatchRequest.newBuilder()
+                        .setCreateRequest(WatchCreateRequest.newBuilder()
+                                .setKey(copyFromUtf8("k"))
+                                .setStartRevision(2)
+                                .addFilters(filter))
+                        .build(),
+                WatchResponse.newBuilder().setCreated(true).build(),
+                events(keys).toBuilder()
+                        .setHeader(ResponseHeader.newBuilder().setRevision(3))
+                        .build());
+    }
+
+    @Test
+    void a_watch_with_a_filter_gets_exactly_the_events_that_pass_it() {
+        assertThat(verifyFiltered(NODELETE, FIRST, SECOND)).noneMatch(phrase -> phrase.contains("Watch"));
+        verifyFiltered(NOPUT);
+
+        assertThatThrownBy(() -> verifyFiltered(NODELETE, SECOND))
+                .hasMessageContainingAll(
+                        "VIOLATION", "got the put of k=b at revision 3, but the put of k=a at revision 2");
+        assertThatThrownBy(() -> verifyFiltered(NODELETE)).hasMessageContaining("got no event, but the put of k=a");
+        assertThatThrownBy(() -> verifyFiltered(NOPUT, FIRST)).hasMessageContaining("but no event was due");
     }
 }
