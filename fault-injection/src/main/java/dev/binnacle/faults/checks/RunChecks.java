@@ -123,8 +123,8 @@ public final class RunChecks {
     }
 
     /**
-     * The coverage is UNKNOWN if a fault that the user has asked for was left out. One that the seed has drawn again and
-     * again needs only one injection, because a draw may fall into a time at which its target is down.
+     * The coverage is UNKNOWN if a fault that the user has asked for was left out. One that the seed has drawn again
+     * and again needs only one injection, because a draw may fall into a time at which its target is down.
      *
      * @param fixed the faults that the user has given a time, of which none may be skipped
      */

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Registers only grow, and nil is less than every number. All reads must fit one order in which that holds, and which
- * has the reads of each client in their order. Only the least value of a register needs no write, because it may be the initial one.
+ * has the reads of each client in their order. Only the least value of a register needs no write, because it
+ * may be the initial one.
  */
 final class MonotonicCheck {
     static final List<String> READS = List.of("read", "r", "get");
