@@ -62,6 +62,7 @@ final class StoreService implements Service {
         NodeMetrics.register(context, replica.membership());
         StoreMetrics metrics = new StoreMetrics(context.metrics(), context.store());
         compactor.paceBy(new UpkeepTurns(context, metrics::operationCount, space::isShort)::pace);
+        compactor.limitWaitsBy(space::room);
         this.localMember = new LocalMember(
                 context,
                 leases,

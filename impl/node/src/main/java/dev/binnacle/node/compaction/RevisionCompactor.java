@@ -17,6 +17,7 @@ import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.StorageBackend;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.function.DoubleSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,11 +64,13 @@ public final class RevisionCompactor implements StoreObserver {
     private final RemovalDeadline deadline;
     private final WaitingList<CompactionWaiter> waiters;
     private Supplier<UpkeepPace> pace = () -> UpkeepPace.FULL;
+    private DoubleSupplier room = () -> Double.POSITIVE_INFINITY;
     private long startNs; // of the compaction that is running
     private boolean isRunning;
     private boolean needsDeadline = true;
     private boolean isWaiting;
     private long waitStartNs;
+    private double roomBeforeWait;
     private long operationsSinceSlice;
     private boolean isSliceScheduled;
 
@@ -92,6 +95,15 @@ public final class RevisionCompactor implements StoreObserver {
     /** Only before the store thread starts. */
     public void paceBy(Supplier<UpkeepPace> newPace) {
         pace = newPace;
+    }
+
+    /**
+     * Only before the store thread starts.
+     *
+     * @param newRoom 1 where the store becomes nearly full, and 0 while it is full
+     */
+    public void limitWaitsBy(DoubleSupplier newRoom) {
+        room = newRoom;
     }
 
     /** Succeeds once all records that are superseded at {@code revision} are removed. Any thread. */
@@ -138,7 +150,7 @@ public final class RevisionCompactor implements StoreObserver {
         isSliceScheduled = false;
         UpkeepPace slicePace = pace.get();
         long nowNs = clock.nowNs();
-        if (waitsForWatches(slicePace, nowNs)) {
+        if (waitsForWatches(nowNs)) {
             deadline.end(); // the time of the wait is not made up at once
             needsDeadline = true;
             scheduleSlice(WAIT_INTERVAL);
@@ -183,12 +195,17 @@ public final class RevisionCompactor implements StoreObserver {
         return slicePace == UpkeepPace.URGENT ? recordsPerSlice : Math.max(RECORDS_PER_SLICE_MIN, dueCount);
     }
 
-    /** Near a limit, the space must be free before it runs out. A watch can begin again, but a refused write fails. */
-    private boolean waitsForWatches(UpkeepPace slicePace, long nowNs) {
+    /**
+     * Near a limit, a wait may use up only half of the room: a watch can begin again, but a refused write fails. A
+     * store that is nearly full and does not grow keeps its watches.
+     */
+    private boolean waitsForWatches(long nowNs) {
+        double roomNow = room.getAsDouble();
         waitStartNs = isWaiting ? waitStartNs : nowNs;
+        roomBeforeWait = isWaiting ? roomBeforeWait : roomNow;
         Duration limit = waiters.isEmpty() ? WAIT_MAX : PHYSICAL_WAIT_MAX;
         boolean isNeeded = store.hub().needsHistoryOf(store.keySpace());
-        if (isNeeded && slicePace == UpkeepPace.URGENT) {
+        if (isNeeded && roomNow <= Math.min(1, roomBeforeWait / 2)) {
             LOG.warn("a compaction cancels the watches that are still behind it, because space is short");
             isWaiting = false;
             return false;

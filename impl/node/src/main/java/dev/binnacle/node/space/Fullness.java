@@ -15,6 +15,14 @@ enum Fullness {
     /** A full store must shrink by this part of its limit before it counts as having room again. */
     private static final int RELIEF_FRACTION = 32;
 
+    /** A store is nearly full when this part of its limit is left. */
+    private static final int MARGIN_FRACTION = 5;
+
+    /** How many times the margin is left of the quota or the heap. */
+    static double room(long usedBytes, long limitBytes) {
+        return MARGIN_FRACTION * (1 - (double) usedBytes / limitBytes);
+    }
+
     boolean isAtLeast(Fullness other) {
         return compareTo(other) >= 0;
     }
@@ -36,7 +44,7 @@ enum Fullness {
         if (excessBytes >= (isAtLeast(FULL) ? -limitBytes / RELIEF_FRACTION : 0)) {
             return FULL;
         }
-        return excessBytes >= -limitBytes / 5 ? NEARLY_FULL : ROOMY;
+        return excessBytes >= -limitBytes / MARGIN_FRACTION ? NEARLY_FULL : ROOMY;
     }
 
     /** The fullness that follows this one for a disk. */

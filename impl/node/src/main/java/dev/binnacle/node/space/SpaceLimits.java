@@ -60,10 +60,12 @@ public final class SpaceLimits implements SpaceApi, StoreObserver {
     private volatile long heapBytes;
 
     // owned by the store thread
+    private double room = Double.POSITIVE_INFINITY;
     private boolean endsAlarm; // not one that an operator has raised
     private boolean hasJustStarted;
     private boolean hasJustRemoved;
     private final Set<Alarm> alarmsOfFormerMembers = new LinkedHashSet<>();
+    private double roomOfDisk;
     private long diskMeasuredNs;
     private long warnedNs;
 
@@ -182,6 +184,11 @@ public final class SpaceLimits implements SpaceApi, StoreObserver {
 
     // ---- the store thread
 
+    /** What is left until the nearest limit: 1 where the store becomes nearly full, and 0 while it is full. */
+    public double room() {
+        return room;
+    }
+
     /** A member publishes its name at each start, before it serves clients. An alarm from before that is its own. */
     @Override
     public void applied(Command command, StoreResponse response) {
@@ -254,6 +261,7 @@ public final class SpaceLimits implements SpaceApi, StoreObserver {
             isDiskKnown = new FreeSpace(disk.freeBytes()).isKnown();
             spareDiskBytes = disk.freeBytes() - reserveBytes;
             ofDisk = ofDisk.ofDisk(disk.freeBytes(), reserveBytes);
+            roomOfDisk = (double) spareDiskBytes / Math.max(1, reserveBytes);
         }
         // Small overwrites go on above any quota: the disk limits them.
         ofQuota = ofQuota.ofUse(size.usedBytes(), quotaBytes).min(Fullness.OVERFULL);
@@ -263,6 +271,9 @@ public final class SpaceLimits implements SpaceApi, StoreObserver {
         Fullness before = fullness;
         fullness = ofQuota.max(ofHeap).max(countsDisk ? ofDisk : ofDisk.min(Fullness.NEARLY_FULL));
         boolean isFull = fullness.isAtLeast(Fullness.FULL);
+        double roomInside =
+                Math.min(Fullness.room(size.usedBytes(), quotaBytes), Fullness.room(heapBytes, heapBytesMax));
+        room = isFull ? 0 : Math.max(0, Math.min(roomInside, roomOfDisk));
         if (before.isAtLeast(Fullness.FULL) && !isFull) {
             LOG.info("the store has room again; the alarm NOSPACE has ended");
         } else if (isFull != before.isAtLeast(Fullness.FULL)

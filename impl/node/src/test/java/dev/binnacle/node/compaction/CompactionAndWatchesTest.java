@@ -2,7 +2,6 @@ package dev.binnacle.node.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.backend.UpkeepPace;
 import dev.binnacle.etcd.rpc.MemberApi.WatchStreamHandle;
 import dev.binnacle.node.BareNode;
 import dev.binnacle.node.watch.Watches;
@@ -27,6 +26,7 @@ class CompactionAndWatchesTest implements WatchSink {
     private final List<WatchResponse> received = new ArrayList<>();
     private boolean isFull = true;
     private boolean isReading = true;
+    private double room;
 
     @Override
     public boolean offer(WatchResponse response) {
@@ -45,10 +45,10 @@ class CompactionAndWatchesTest implements WatchSink {
 
     @BeforeEach
     void fallBehind() {
+        compactor.limitWaitsBy(() -> room);
         node.start();
         stream.request(watchFrom(2));
         node.put(8);
-        node.apply(new Command.Compact(9));
     }
 
     private void readAfterMs(long delayMs) {
@@ -61,6 +61,8 @@ class CompactionAndWatchesTest implements WatchSink {
 
     @Test
     void a_reading_watch_gets_its_events_with_their_previous_values() {
+        beginWaitWithRoom(5);
+
         readAfterMs(29_000);
 
         assertThat(received)
@@ -76,6 +78,7 @@ class CompactionAndWatchesTest implements WatchSink {
     @ParameterizedTest
     @CsvSource({"false, false, 100", "true, false, 30100", "true, true, 3100"})
     void the_wait_ends_when_the_client_pauses_or_its_time_is_over(boolean reads, boolean isPhysical, long delayMs) {
+        beginWaitWithRoom(5);
         isReading = reads;
         if (isPhysical) {
             compactor.await(9, (isDone, failure) -> {});
@@ -86,9 +89,28 @@ class CompactionAndWatchesTest implements WatchSink {
         assertThat(received).containsExactly(new WatchResponse.Canceled(0, 0, 9));
     }
 
-    @Test
-    void the_wait_ends_when_space_becomes_short() {
-        compactor.paceBy(() -> UpkeepPace.URGENT);
+    private void beginWaitWithRoom(double before) {
+        room = before;
+        node.apply(new Command.Compact(9));
+        node.clock.advanceMs(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.9, 0.9", "0.9, 0.5", "5, 1.1"})
+    void the_wait_goes_on_while_it_costs_little_of_the_room(double before, double after) {
+        beginWaitWithRoom(before);
+        room = after;
+
+        readAfterMs(29_000);
+
+        assertThat(received).singleElement().isInstanceOf(WatchResponse.Events.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 1", "0.9, 0.45", "0, 0"})
+    void the_wait_ends_when_it_has_used_half_of_a_small_room(double before, double after) {
+        beginWaitWithRoom(before);
+        room = after;
 
         readAfterMs(20);
 
@@ -97,6 +119,7 @@ class CompactionAndWatchesTest implements WatchSink {
 
     @Test
     void a_new_watch_does_not_get_what_is_kept_for_another() {
+        beginWaitWithRoom(5);
         watches.open(received::add).request(watchFrom(8));
         node.clock.advanceMs(100);
 

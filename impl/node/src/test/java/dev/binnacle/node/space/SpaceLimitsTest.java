@@ -69,6 +69,26 @@ class SpaceLimitsTest {
                 command, store.apply(store.appliedIndex() + 1, 1, command).response());
     }
 
+    @Test
+    void the_room_is_that_of_the_nearest_limit_in_parts_of_its_margin() {
+        gauges.usedBytes = 80 * MIB;
+        limits.check(store.view());
+        assertThat(limits.room()).isBetween(0.99, 1.01);
+
+        gauges.heapBytes = 45 * MIB;
+        limits.check(store.view());
+        assertThat(limits.room()).isBetween(0.49, 0.51);
+
+        gauges.freeBytes = 125 * MIB;
+        gauges.nowNs += 1_000_000_000;
+        limits.check(store.view());
+        assertThat(limits.room()).isBetween(0.24, 0.26);
+
+        gauges.usedBytes = QUOTA;
+        limits.check(store.view());
+        assertThat(limits.room()).isZero();
+    }
+
     private void put(String key, int valueBytes) {
         apply(new TxnOp.Put(key.getBytes(UTF_8), new byte[valueBytes], 0, false, false, false));
     }
