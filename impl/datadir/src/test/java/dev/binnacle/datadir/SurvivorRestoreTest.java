@@ -3,6 +3,13 @@ package dev.binnacle.datadir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.backend.DurableBackend;
+import dev.binnacle.backup.format.BackupFile;
+import dev.binnacle.backup.format.BackupKey;
+import dev.binnacle.backup.format.Point;
+import dev.binnacle.backup.format.Timeline;
+import dev.binnacle.backup.format.TimelineFolder;
+import dev.binnacle.backup.location.BackupTarget;
+import dev.binnacle.backup.location.BackupUrl;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.datadir.disk.StoreFiles;
@@ -10,6 +17,7 @@ import dev.binnacle.datadir.restore.InitialRestore;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.replication.membership.SurvivorRestore;
+import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.replication.storage.ProposalHeader;
@@ -26,6 +34,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,6 +98,41 @@ class SurvivorRestoreTest {
         var data = new InitialRestore(ConfigLoader.load(flags, Map.of()).config(), new SystemClock());
 
         assertThat(data.otherData().isPresent()).isEqualTo(stops);
+    }
+
+    /** The survivor has revision 2 only with its whole log. */
+    @ParameterizedTest
+    @CsvSource({"3, true, true, true", "2, true, true, false", "3, false, true, false", "3, true, false, false"})
+    void a_backup_is_later_only_if_it_is_readable_and_has_a_higher_revision_of_the_same_cluster(
+            long revision, boolean isOwn, boolean isReadable, boolean isLater, @TempDir Path folder) throws Exception {
+        Path backup = folder.resolve("backup");
+        Map<String, String> flags = Map.of(
+                "name",
+                "a",
+                "data-dir",
+                folder.resolve("data").toString(),
+                "initial-cluster",
+                "a=http://127.0.0.1:2380,b=http://127.0.0.1:2381",
+                "backup-url",
+                (isReadable ? backup : Files.createFile(folder.resolve("file"))).toString());
+        MemberConfig config = ConfigLoader.load(flags, Map.of()).config();
+        var opener = new StorageOpener<>(config.replica(), new StoreFiles(config), new SplittableRandom(1));
+        assertThat(opener.open()).isEmpty();
+        appendUncommittedPut(opener.create(InitialState.ofNewCluster(config.replica())));
+        DataDirRecord record = Objects.requireNonNull(opener.read().record());
+        try (BackupTarget target =
+                BackupUrl.parse(Files.createDirectory(backup).toString()).open()) {
+            Timeline timeline = new Timeline("000001-0000abcd", 9, false, 0, 0);
+            timeline.write(target);
+            TimelineFolder files = new TimelineFolder(target, timeline, BackupKey.NONE);
+            files.writeEmpty(TimelineFolder.nameOfWriter(isOwn ? record.id() : 7));
+            files.writeEmpty(new BackupFile.Base(new Point(9, revision, 0), 0, 0).name());
+        }
+
+        Optional<String> finding = new InitialRestore(config, new SystemClock()).laterBackup(record);
+
+        assertThat(finding.isPresent()).isEqualTo(isLater);
+        finding.ifPresent(text -> assertThat(text).contains("this member with revision 2", "binnacle restore file://"));
     }
 
     private static void appendUncommittedPut(MemberStorage<?> storage) {

@@ -174,8 +174,8 @@ public final class Member<D extends DurableState> {
         ForceCheck check = new ForceCheck(config, opener.read(), peerClient.addresses());
         then(peerClient.askForMembers(check.urlsToAsk(), PUBLISH_TIMEOUT, true), answers -> {
             opener.setForcesNewCluster(false);
-            opener.setForcesNewCluster(
-                    check.allowsForce(answers, () -> opener.open().map(this::positionOf)));
+            opener.setForcesNewCluster(check.allowsForce(
+                    answers, environment.initialData(), () -> opener.open().map(this::positionOf)));
             attempt(this::open);
         });
     }

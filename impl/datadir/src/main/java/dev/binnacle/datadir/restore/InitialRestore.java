@@ -87,6 +87,11 @@ public final class InitialRestore implements InitialData {
                                         "--initial-restore asks for the data of this member, which has none. Mount its volume, or change that flag"));
     }
 
+    @Override
+    public Optional<String> laterBackup(DataDirRecord record) {
+        return config.backup().flatMap(backup -> new LaterBackup(config, backup.url()).finding(record));
+    }
+
     private Optional<String> obstacleOfBackup() throws IOException {
         if (config.backup().isEmpty()) {
             return Optional.empty();

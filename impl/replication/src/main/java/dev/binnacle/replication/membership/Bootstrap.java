@@ -110,16 +110,23 @@ public final class Bootstrap {
             SurvivorRule rule =
                     new SurvivorRule(config, ofFlags, data.fromSurvivor().orElseThrow(), data.source(), position);
             ports.answerPeers(new EmptyMemberHandler(rule.own(), callers));
-            askForTurn(rule, ofFlags, conflict, onFollow);
+            askForTurn(rule, data, ofFlags, conflict, onFollow);
         });
     }
 
-    private void askForTurn(SurvivorRule rule, InitialState ofFlags, String conflict, Consumer<RescuePeers> onFollow) {
-        RescuePeers peers = new RescuePeers(config, new ForceCheck(config, files, client.addresses()));
+    private void askForTurn(
+            SurvivorRule rule,
+            InitialData data,
+            InitialState ofFlags,
+            String conflict,
+            Consumer<RescuePeers> onFollow) {
+        ForceCheck ofData = new ForceCheck(config, files, client.addresses());
+        RescuePeers peers = new RescuePeers(config, ofData);
         var unused = client.askForMembers(peers.urlsToAsk(), REQUEST_TIMEOUT, true)
                 .thenAccept(all -> run(() -> {
                     Answers answers = peers.participants(all);
-                    Optional<String> obstacle = rule.obstacle(answers, peers.leftOut(all), clock.wallTimeMs());
+                    Optional<String> obstacle = rule.obstacle(answers, peers.leftOut(all), clock.wallTimeMs())
+                            .or(() -> laterBackup(ofData, all, data));
                     if (conflict.isEmpty() && rule.mustFollow(answers, files)) {
                         onFollow.accept(peers);
                         cancel();
@@ -129,11 +136,19 @@ public final class Bootstrap {
                         report(
                                 "its data is from before the time in --initial-restore (or a wrong clock has dated it), so a rescue is due. "
                                         + obstacle.get() + (conflict.isEmpty() ? "" : kept));
-                        runAfter(RETRY, () -> askForTurn(rule, ofFlags, conflict, onFollow));
+                        runAfter(RETRY, () -> askForTurn(rule, data, ofFlags, conflict, onFollow));
                     } else {
                         result.complete(Optional.of(ofFlags));
                     }
                 }));
+    }
+
+    /** Only the survivor can compare. It does so when no member runs any more, and then keeps the result. */
+    private Optional<String> laterBackup(ForceCheck ofData, Answers answers, InitialData data) {
+        if (ofBackup.isEmpty() && data.fromSurvivor().orElseThrow().names(config)) {
+            ofBackup = ofData.laterBackup(answers, data).orElse("");
+        }
+        return ofBackup.isEmpty() ? Optional.empty() : Optional.of("But " + ofBackup);
     }
 
     /**

@@ -60,9 +60,35 @@ public final class ForceCheck {
     /**
      * Returns false if the cluster has a majority with this member, which then starts as usual.
      *
-     * @throws StartException if it has none, but another member has newer data
+     * @throws StartException if it has none, but another member or the backup has newer data
      */
-    public boolean allowsForce(Answers answers, OwnPosition own) throws IOException, StartException {
+    public boolean allowsForce(Answers answers, InitialData data, OwnPosition own) throws IOException, StartException {
+        if (!isAllowedByPeers(answers, own)) {
+            return false;
+        }
+        Optional<String> later = laterBackup(answers, data);
+        if (later.isPresent()) {
+            throw new StartException("--force-new-cluster would drop writes, because " + later.get()
+                    + ". If the other members will return, remove the flag");
+        }
+        return true;
+    }
+
+    /** With both remedies. A copy drops no write while its original runs. */
+    Optional<String> laterBackup(Answers answers, InitialData data) {
+        DataDirRecord record = files.record();
+        boolean isCopy = answers.clusters().entrySet().stream()
+                .filter(reply -> isSame(reply.getValue()))
+                .anyMatch(reply -> config.peerUrls().contains(reply.getKey())
+                        || selfIn(reply.getValue()).isEmpty());
+        return record == null || files.isEmpty() || isCopy
+                ? Optional.empty()
+                : data.laterBackup(record)
+                        .map(finding ->
+                                finding + ". To give these writes up, start this member once without --backup-url");
+    }
+
+    private boolean isAllowedByPeers(Answers answers, OwnPosition own) throws IOException, StartException {
         SortedMap<URI, ClusterMembers> peers = answers.clusters();
         peers.values().removeIf(cluster -> selfIn(cluster).isEmpty());
         if (peers.isEmpty() || !Collections.disjoint(peers.keySet(), config.peerUrls())) {
@@ -92,9 +118,14 @@ public final class ForceCheck {
 
     /** Finds nobody in the original of a copy at other URLs, and in a cluster that emptied members have begun. */
     Optional<ClusterMember> selfIn(ClusterMembers cluster) {
+        return addresses
+                .findAtOwnUrls(config, cluster.members())
+                .filter(self -> isSame(cluster) && cluster.knows(self));
+    }
+
+    private boolean isSame(ClusterMembers cluster) {
         WalIdentity identity = files.logIdentity();
-        boolean isSame = cluster.restoreId() == files.restoreId()
+        return cluster.restoreId() == files.restoreId()
                 && (identity == null || identity.clusterId() == cluster.clusterId());
-        return addresses.findAtOwnUrls(config, cluster.members()).filter(self -> isSame && cluster.knows(self));
     }
 }

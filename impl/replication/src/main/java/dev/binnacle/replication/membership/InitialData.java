@@ -26,6 +26,14 @@ public interface InitialData {
         return Optional.empty();
     }
 
+    /**
+     * Present if the backup is certain to have later writes than the closed files with this record. It says so, and
+     * names the restore.
+     */
+    default Optional<String> laterBackup(DataDirRecord record) {
+        return Optional.empty();
+    }
+
     /** The place of another data dir on the volume of this member, which may be the one that was meant. */
     default Optional<String> otherData() {
         return Optional.empty();

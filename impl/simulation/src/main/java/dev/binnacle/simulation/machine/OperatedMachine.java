@@ -1,6 +1,7 @@
 package dev.binnacle.simulation.machine;
 
 import dev.binnacle.replication.membership.InitialData;
+import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.simulation.scenario.SimulationConfig;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import io.grpc.MethodDescriptor;
@@ -16,6 +17,22 @@ public final class OperatedMachine {
     private final Machine machine;
     private final SimulationRandom random;
     private List<Integer> listed = List.of();
+    private List<String> backedUpKeys = List.of();
+
+    /** A continuous backup, which shows that there is a cluster. */
+    private final class Backup implements InitialData {
+        @Override
+        public Optional<String> obstacle() {
+            return Optional.of("the backup holds the data of a cluster. Bring its volumes back, or restore it");
+        }
+
+        @Override
+        public Optional<String> laterBackup(DataDirRecord record) {
+            return backedUpKeys.isEmpty() || keys().containsAll(backedUpKeys)
+                    ? Optional.empty()
+                    : Optional.of("the backup has later writes than this member. Restore the backup instead");
+        }
+    }
 
     /** A snapshot of both volumes of a machine. */
     public static final class Volumes {
@@ -149,10 +166,12 @@ public final class OperatedMachine {
     }
 
     public void setRescue(Rescue order) {
-        setInitialData(order.flags.computeIfAbsent(
+        SimulatedRescue flag = order.flags.computeIfAbsent(
                 number(),
                 any -> new SimulatedRescue(
-                        machine, order.survivor.machine, machinesOf(order.members), order.decidedAt, order::begin)));
+                        machine, order.survivor.machine, machinesOf(order.members), order.decidedAt, order::begin));
+        flag.setBackup(new Backup());
+        setInitialData(flag);
     }
 
     public void setInitialRestore(Volumes backup) {
@@ -160,14 +179,15 @@ public final class OperatedMachine {
                 new SimulatedInitialRestore(machine, backup.snapshot.database().contents()));
     }
 
-    /** Its continuous backup shows that there is a cluster. */
-    public void setBackup() {
-        setInitialData(new InitialData() {
-            @Override
-            public Optional<String> obstacle() {
-                return Optional.of("the backup holds the data of a cluster. Bring its volumes back, or restore it");
-            }
-        });
+    /** It has a continuous backup with these keys. */
+    public void setBackup(List<String> keys) {
+        backedUpKeys = keys;
+        setInitialData(new Backup());
+    }
+
+    /** As a start without {@code --backup-url}, for a member that has data. */
+    public void giveUpBackedUpKeys() {
+        backedUpKeys = List.of();
     }
 
     public void clearInitialRestore() {

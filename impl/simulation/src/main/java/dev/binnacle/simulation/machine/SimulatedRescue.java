@@ -27,6 +27,7 @@ final class SimulatedRescue implements InitialData, SurvivorRestore {
     private final Runnable beforeSetAside;
     private @Nullable MemoryBackend setAside;
     private boolean isRestored;
+    private InitialData backup = InitialData.NONE;
 
     SimulatedRescue(Machine machine, Machine survivor, List<Machine> all, Instant decidedAt, Runnable beforeSetAside) {
         this.beforeSetAside = beforeSetAside;
@@ -34,6 +35,15 @@ final class SimulatedRescue implements InitialData, SurvivorRestore {
         this.survivor = survivor;
         this.all = all;
         this.decidedAt = decidedAt;
+    }
+
+    void setBackup(InitialData ofMachine) {
+        backup = ofMachine;
+    }
+
+    @Override
+    public Optional<String> laterBackup(DataDirRecord record) {
+        return backup.laterBackup(record);
     }
 
     @Override

@@ -52,6 +52,10 @@ enum Cause {
             "another member has writes that the named survivor lacks",
             "has writes that the survivor m. lacks. Name m. as the survivor",
             Verb.RESCUE),
+    LATER_BACKUP(
+            "its backup has writes that it lacks as the named survivor",
+            "the backup has later writes.*Restore the backup.*without --backup-url",
+            Verb.BACK_UP),
     DAMAGED_SURVIVOR(
             "it is the named survivor, and its files are damaged",
             "names this member as the survivor.*name another survivor",

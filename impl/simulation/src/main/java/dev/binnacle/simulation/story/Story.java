@@ -75,7 +75,7 @@ public record Story(List<Step> steps) {
         FORCE,
         /** {@code isolate MEMBER}: the other machines are gone, and it continues with {@code --force-new-cluster}. */
         ISOLATE,
-        /** From now on all members have a continuous backup, which shows that there is a cluster. */
+        /** From now on all members have a continuous backup, which shows a cluster with the keys so far. */
         BACK_UP,
         /** The operator takes the flag of the rescue away. */
         UNFLAG,

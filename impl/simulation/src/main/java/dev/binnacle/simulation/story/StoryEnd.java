@@ -105,6 +105,9 @@ final class StoryEnd {
             });
         } else if (waits.containsValue(Cause.OUTDATED_SURVIVOR)) {
             operator.rescueNamed(cluster.members());
+        } else if (waits.containsValue(Cause.LATER_BACKUP)) {
+            cluster.runOnly(List.of());
+            cluster.members().forEach(OperatedMachine::giveUpBackedUpKeys);
         } else if (story.has(Verb.RESTORE)
                 && Stream.of(Cause.REFUSED, Cause.TWO_CLUSTERS, Cause.OTHER_URLS, Cause.OWN_CLUSTER)
                         .anyMatch(waits::containsValue)) {

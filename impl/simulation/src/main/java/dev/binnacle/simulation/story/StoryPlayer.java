@@ -132,7 +132,7 @@ public final class StoryPlayer {
             case LIST -> machinesOf(step).forEach(each -> operator.list(each, step.has("alone")));
             case FORCE -> operator.force(machineOf(step));
             case ISOLATE -> operator.isolate(machineOf(step));
-            case BACK_UP -> cluster.members().forEach(OperatedMachine::setBackup);
+            case BACK_UP -> cluster.members().forEach(each -> each.setBackup(judge.acknowledgedKeys()));
             case REPLACE -> {
                 operator.replace(machineOf(step));
                 serveAll("after a replacement");

@@ -295,6 +295,26 @@ class StoriesTest {
     }
 
     @Test
+    void a_rescue_waits_while_the_backup_has_writes_that_the_survivor_lacks() {
+        assertThat(play("found 3 auto; stop; serve 23; write; back-up; stop; empty 23; rescue 1;"
+                        + " expect 1 later-backup; expect 23 no-answer"))
+                .isEqualTo(Ending.ALL_WAIT);
+    }
+
+    @Test
+    void force_new_cluster_exits_if_the_backup_has_writes_that_the_member_lacks() {
+        assertThatThrownBy(() -> play("found 3 new; stop; serve 23; write; back-up; isolate 1; serve 1"))
+                .hasMessageContaining("would drop writes, because the backup has later writes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"isolate 1", "stop; empty 23; rescue 1"})
+    void a_survivor_that_has_all_writes_of_its_backup_goes_on(String procedure) {
+        assertThat(play("found 3 auto; write; back-up; serve 123; " + procedure + "; expect service"))
+                .isEqualTo(Ending.ALL_SERVE);
+    }
+
+    @Test
     void a_rescue_waits_while_another_member_has_writes_that_the_survivor_lacks() {
         assertThat(play("found 3 auto; stop; serve 12; write; stop; rescue 3; expect 123 outdated-survivor"))
                 .isEqualTo(Ending.ALL_WAIT);
