@@ -219,6 +219,9 @@ public enum StoryFamily {
                                     + " expect 123 outdated-survivor")),
             List.of("found 3 auto; stop; serve 12; write; stop; rescue 3; idle 123; stop; unflag"))),
 
+    /** Members lose their disks before they have met the others since the move from etcd. */
+    MOVES(List.of("found 5 new; write; stop; move; empty 45; run 12345")),
+
     /** A majority begins anew, and the former member returns. */
     REBUILDS(List.of(
             "found 3 new; stop; empty 12; serve 12; idle 123; serve 12",
@@ -260,7 +263,7 @@ public enum StoryFamily {
 
     private Story complete(String text) {
         Story story = Story.parse(text);
-        if (List.of(ORIGINS, SIZES, LONE_MEMBERS, WRONG_SURVIVORS).contains(this)) {
+        if (List.of(ORIGINS, SIZES, LONE_MEMBERS, WRONG_SURVIVORS, MOVES).contains(this)) {
             return story.has(Verb.EXPECT) ? story : Story.parse(text + "; expect service");
         }
         return Story.parse(withSomeOrigin(story) + "; " + Endings.of(story.text()));
