@@ -18,6 +18,11 @@ public record EventFilter(KeyRange keys, boolean wantsPuts, boolean wantsDeletes
         return isDelete ? wantsDeletes : wantsPuts;
     }
 
+    /** The later of the two revisions, as far as their kinds of events are wanted; 0 if none is. */
+    long newestOf(long putAt, long deletedAt) {
+        return Math.max(wantsPuts ? putAt : 0, wantsDeletes ? deletedAt : 0);
+    }
+
     /** The first key decides first. */
     @Override
     public int compareTo(EventFilter other) {

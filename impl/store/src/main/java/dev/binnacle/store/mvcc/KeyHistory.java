@@ -78,9 +78,24 @@ abstract sealed class KeyHistory implements KeyTree.Counted {
     /** The changes from {@code first} on, which is above 0. */
     abstract KeyHistory from(int first);
 
-    @Override
-    public final long main() {
+    final long main() {
         return main;
+    }
+
+    @Override
+    public final long putAt() {
+        if (!isDeleted()) {
+            return main;
+        }
+        return size() > 1 ? mainOf(size() - 2) : 0;
+    }
+
+    @Override
+    public final long deletedAt() {
+        if (isDeleted()) {
+            return main;
+        }
+        return version() < size() ? createRevision() : 0;
     }
 
     final int sub() {

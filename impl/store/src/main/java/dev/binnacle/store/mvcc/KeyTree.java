@@ -35,8 +35,13 @@ final class KeyTree<V extends KeyTree.Counted> {
             return 0;
         }
 
-        /** The revision of the newest change. */
-        default long main() {
+        /** No put is newer than this revision. */
+        default long putAt() {
+            return 0;
+        }
+
+        /** No deletion is newer than this revision. */
+        default long deletedAt() {
             return 0;
         }
 
@@ -148,23 +153,28 @@ final class KeyTree<V extends KeyTree.Counted> {
         visitFrom(root, from, visitor);
     }
 
-    /** Visits the entries of a range that have changed at or after {@code revision}, and skips nodes without any. */
-    void visitChanged(KeyRange range, long revision, Visitor<V> visitor) {
-        visitChanged(root, range, revision, visitor);
+    /** Visits the entries that may have an event at or after {@code revision}, and skips nodes without any. */
+    void visitChanged(EventFilter filter, long revision, Visitor<V> visitor) {
+        visitChanged(root, filter, revision, visitor);
     }
 
-    private boolean visitChanged(Node node, KeyRange range, long revision, Visitor<V> visitor) {
-        if (node.changedAt < revision) {
+    private boolean visitChanged(Node node, EventFilter filter, long revision, Visitor<V> visitor) {
+        if (filter.newestOf(node.putAt, node.deletedAt) < revision) {
             return true;
         }
+        KeyRange range = filter.keys();
         int first = node.isLeaf ? node.firstSlotFrom(range.key()) : node.childIndex(range.key());
         for (int slot = first; slot < node.count; slot++) {
             byte[] key = node.keys[slot];
-            boolean continues = node.isLeaf
-                    ? range.endsAfter(key)
-                            && (valueAt(node, slot).main() < revision || visitor.visit(key, valueAt(node, slot)))
-                    : (slot == first || range.endsAfter(key))
-                            && visitChanged(node.child(slot), range, revision, visitor);
+            boolean continues;
+            if (node.isLeaf) {
+                V value = valueAt(node, slot);
+                continues = range.endsAfter(key)
+                        && (filter.newestOf(value.putAt(), value.deletedAt()) < revision || visitor.visit(key, value));
+            } else {
+                continues = (slot == first || range.endsAfter(key))
+                        && visitChanged(node.child(slot), filter, revision, visitor);
+            }
             if (!continues) {
                 return false;
             }
@@ -251,8 +261,7 @@ final class KeyTree<V extends KeyTree.Counted> {
             }
         }
         node.counted += change;
-        node.unchangedSince = Math.max(node.unchangedSince, value.unchangedSince());
-        node.changedAt = Math.max(node.changedAt, value.main());
+        node.include(value);
         return change;
     }
 
@@ -315,8 +324,7 @@ final class KeyTree<V extends KeyTree.Counted> {
         }
         left.count += right.count;
         left.counted += right.counted;
-        left.unchangedSince = Math.max(left.unchangedSince, right.unchangedSince);
-        left.changedAt = Math.max(left.changedAt, right.changedAt);
+        left.include(right);
         parent.removeAt(leftIndex + 1);
     }
 
@@ -333,13 +341,16 @@ final class KeyTree<V extends KeyTree.Counted> {
     private void summarize(Node node) {
         node.counted = 0;
         node.unchangedSince = 0;
-        node.changedAt = 0;
+        node.putAt = 0;
+        node.deletedAt = 0;
         for (int index = 0; index < node.count; index++) {
-            long since = node.isLeaf ? valueAt(node, index).unchangedSince() : node.child(index).unchangedSince;
-            node.counted += node.isLeaf ? weight(valueAt(node, index)) : node.child(index).counted;
-            node.unchangedSince = Math.max(node.unchangedSince, since);
-            node.changedAt =
-                    Math.max(node.changedAt, node.isLeaf ? valueAt(node, index).main() : node.child(index).changedAt);
+            if (node.isLeaf) {
+                node.counted += weight(valueAt(node, index));
+                node.include(valueAt(node, index));
+            } else {
+                node.counted += node.child(index).counted;
+                node.include(node.child(index));
+            }
         }
     }
 
@@ -362,7 +373,8 @@ final class KeyTree<V extends KeyTree.Counted> {
         int count;
         int counted;
         long unchangedSince; // at least that of every value below
-        long changedAt; // at least the newest change of every value below
+        long putAt; // likewise
+        long deletedAt; // likewise
         byte[][] keys;
         Object[] slots;
 
@@ -382,11 +394,24 @@ final class KeyTree<V extends KeyTree.Counted> {
             this.isLeaf = original.isLeaf;
             this.count = original.count;
             this.counted = original.counted;
-            this.unchangedSince = original.unchangedSince;
-            this.changedAt = original.changedAt;
             this.keys = original.keys;
             this.sharesKeys = true;
             this.slots = Arrays.copyOf(original.slots, count);
+            include(original);
+        }
+
+        void include(Counted value) {
+            include(value.unchangedSince(), value.putAt(), value.deletedAt());
+        }
+
+        void include(Node other) {
+            include(other.unchangedSince, other.putAt, other.deletedAt);
+        }
+
+        private void include(long since, long put, long deleted) {
+            unchangedSince = Math.max(unchangedSince, since);
+            putAt = Math.max(putAt, put);
+            deletedAt = Math.max(deletedAt, deleted);
         }
 
         Node child(int index) {

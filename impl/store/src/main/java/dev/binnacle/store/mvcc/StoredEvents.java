@@ -115,7 +115,7 @@ public final class StoredEvents {
     private boolean findChangedKeys(List<NextChange> changed, int countMax) {
         keys.tree()
                 .visitChanged(
-                        filter.keys(),
+                        filter,
                         from,
                         (key, history) -> changed.add(new NextChange(key, history, history.indexAt(from - 1) + 1))
                                 && changed.size() <= countMax);

@@ -340,25 +340,49 @@ class WatchHubTest {
     @Test
     void a_watch_and_the_requests_after_it_are_answered_before_any_history_is_read() {
         put("other", "v");
-        IntStream.rangeClosed(0, WatchHub.SEARCH_VISITS_MAX).forEach(key -> put("key" + key, "v"));
+        long start = createAgain(WatchHub.SEARCH_VISITS_MAX + 1);
 
-        request(new WatchRequest.Create(1, KEYS, 2, ONLY_DELETES));
+        request(new WatchRequest.Create(1, KEYS, start, ONLY_DELETES));
         watch(2, "other", 3, NO_OPTIONS);
 
         assertThat(responses)
-                .containsExactly(new WatchResponse.Created(1, 1), new WatchResponse.Created(2, view.revision()));
+                .containsExactly(
+                        new WatchResponse.Created(1, start - 1), new WatchResponse.Created(2, view.revision()));
     }
 
     @Test
     void the_requests_of_one_slice_share_their_search_for_the_first_event() {
-        IntStream.range(0, WatchHub.SEARCH_VISITS_MAX / 2).forEach(key -> put("key" + key, "v"));
+        long start = createAgain(WatchHub.SEARCH_VISITS_MAX / 2);
 
-        IntStream.rangeClosed(1, 3).forEach(id -> request(new WatchRequest.Create(id, KEYS, 2, ONLY_DELETES)));
+        IntStream.rangeClosed(1, 3).forEach(id -> request(new WatchRequest.Create(id, KEYS, start, ONLY_DELETES)));
         hub.catchUp(view, 1);
-        request(new WatchRequest.Create(4, KEYS, 2, ONLY_DELETES));
+        request(new WatchRequest.Create(4, KEYS, start, ONLY_DELETES));
 
         long newest = view.revision();
-        assertThat(responses).extracting(WatchResponse::revision).containsExactly(newest, newest, 1L, newest);
+        assertThat(responses).extracting(WatchResponse::revision).containsExactly(newest, newest, start - 1, newest);
+    }
+
+    /** The index must look at each of these keys for a deletion. Returns the revision after the only one. */
+    private long createAgain(int keyCount) {
+        IntStream.range(0, keyCount).forEach(key -> put("key" + key, "v"));
+        apply(new TxnOp.DeleteRange(KEYS, false));
+        long start = view.revision() + 1;
+        IntStream.range(0, keyCount).forEach(key -> put("key" + key, "v"));
+        return start;
+    }
+
+    @Test
+    void a_filtered_watch_moves_past_the_other_changes_of_any_number_of_keys() {
+        IntStream.range(0, 2 * WatchHub.SEARCH_VISITS_MAX).forEach(key -> put("key" + key, "v"));
+        long lastPut = view.revision();
+        request(new WatchRequest.Create(1, KEYS, 2, ONLY_DELETES));
+        request(new WatchRequest.Cancel(1));
+        apply(new TxnOp.DeleteRange(KEYS, false));
+
+        request(new WatchRequest.Create(2, KEYS, lastPut + 1, new WatchRequest.Options(false, false, false, true)));
+
+        assertThat(responses)
+                .contains(new WatchResponse.Created(1, lastPut), new WatchResponse.Created(2, lastPut + 1));
     }
 
     @Test
