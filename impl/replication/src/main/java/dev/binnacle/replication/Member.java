@@ -15,7 +15,6 @@ import dev.binnacle.replication.peer.PeerClient;
 import dev.binnacle.replication.rules.LoneRules;
 import dev.binnacle.replication.rules.StartRules;
 import dev.binnacle.replication.runtime.Worker;
-import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.replication.storage.InitialState;
@@ -325,9 +324,7 @@ public final class Member<D extends DurableState> {
                 : opened;
         runningId = storage.dataDir().id();
         MemberRun started = MemberRun.assemble(config, environment, application, storage);
-        boolean isForced = opener.forcesNewCluster() && storage.dataDir().origin() == DataDirRecord.Origin.RESTORED;
-        LoneWatch watch = started.newLoneWatch(storage, isForced, peerClient, worker);
-        opener.setForcesNewCluster(false); // a second time would remove the members that were added since
+        LoneWatch watch = started.newLoneWatch(storage, opener.takeForce(), peerClient, worker);
         enter(State.RUNNING, false);
         phase.closing = isGraceful -> {
             watch.close();

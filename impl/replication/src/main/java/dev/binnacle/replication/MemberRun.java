@@ -17,6 +17,7 @@ import dev.binnacle.replication.runtime.AgentRunner;
 import dev.binnacle.replication.runtime.EventLoopAgentRunner;
 import dev.binnacle.replication.runtime.Worker;
 import dev.binnacle.replication.snapshot.SnapshotWorker;
+import dev.binnacle.replication.storage.Force;
 import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.metrics.MetricFactory;
@@ -135,8 +136,8 @@ final class MemberRun {
     }
 
     /** @param opened as {@link #assemble} has got it */
-    LoneWatch newLoneWatch(MemberStorage<?> opened, boolean isForced, PeerClient client, Worker worker) {
-        return new LoneWatch(context, admission, opened, isForced, client, worker);
+    LoneWatch newLoneWatch(MemberStorage<?> opened, Force force, PeerClient client, Worker worker) {
+        return new LoneWatch(context, admission, opened, new LoneWatch.Start(force, lastWriteIndex), client, worker);
     }
 
     CompletionStage<?> prepare() {

@@ -47,8 +47,9 @@ record LaterBackup(MemberConfig config, BackupUrl url) {
             return last.revision() <= revision
                     ? Optional.empty()
                     : Optional.of("the backup has later writes than this member: it ends with " + last.describe()
-                            + ", and this member with revision " + revision + ". Restore the backup instead (binnacle"
-                            + " restore " + url + ")");
+                            + ", and this member with revision " + revision + ". Restore the backup instead: on each"
+                            + " member, move the data dir away, and run binnacle restore " + url + " with its"
+                            + " --data-dir, --name, --initial-cluster and --initial-advertise-peer-urls");
         } catch (IOException | StartException e) {
             LOG.warn("this member goes on, although it cannot compare its data with its backup: {}", e.getMessage());
             return Optional.empty();

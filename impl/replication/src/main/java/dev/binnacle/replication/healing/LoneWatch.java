@@ -12,8 +12,10 @@ import dev.binnacle.replication.rules.LoneRules.Stake;
 import dev.binnacle.replication.runtime.Worker;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
+import dev.binnacle.replication.storage.Force;
 import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberTable;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +46,13 @@ public final class LoneWatch {
     private final Worker worker;
     private final List<ClusterMember> membersAtStart;
     private final long lastIndexAtStart;
+    private final Set<Long> removedAtStart;
+    private final long clusterId;
     private final boolean isForced;
+
+    /** A forgotten flag may have acted, because this machine was the first to boot. The others then have more. */
+    private final boolean isOnTrial;
+
     private final CompletableFuture<Objection> objection = new CompletableFuture<>();
     private CompletableFuture<?> listened = CompletableFuture.completedFuture(null);
     private volatile long newUntilNs = Long.MAX_VALUE;
@@ -53,12 +61,14 @@ public final class LoneWatch {
     /** @param witnesses the member of the other cluster that has answered; none if the flags are the evidence */
     public record Objection(Evidence evidence, String finding, List<URI> witnesses) {}
 
-    /** @param isForced whether {@code --force-new-cluster} has acted for this run */
+    /** @param lastWriteIndex of the last entry of the log that is a client's write; 0 if there is none */
+    public record Start(Force force, long lastWriteIndex) {}
+
     public LoneWatch(
             ReplicaContext<?> node,
             PeerAdmission admission,
             MemberStorage<?> storage,
-            boolean isForced,
+            Start start,
             PeerClient client,
             Worker worker) {
         this.node = node;
@@ -66,22 +76,26 @@ public final class LoneWatch {
         this.admission = admission;
         this.client = client;
         this.worker = worker;
-        this.membersAtStart = storage.membersAfterLog();
+        MemberTable table = storage.tableAfterLog();
+        this.membersAtStart = table.members();
+        this.removedAtStart = table.removedIds();
+        this.clusterId = storage.identity().clusterId();
         this.lastIndexAtStart = storage.recovered().lastIndex();
-        this.isForced = isForced;
-        if (isForced) {
+        this.isForced = start.force != Force.NONE;
+        boolean isUnusedSinceForce = isRestored() && storage.lastRemovalIndex() > start.lastWriteIndex;
+        this.isOnTrial = membersAtStart.size() == 1 && (isUnusedSinceForce || start.force == Force.OVER_RIVAL);
+        if (isOnTrial) {
             node.applier().watchForClientWriteAfter(lastIndexAtStart);
         }
-        // A forgotten flag has acted because this machine was the first to boot. The others have the newest writes.
-        admission.callers().tellOfRemovalsIf(() -> !(isForced && isNew() && isAlone()));
+        admission.callers().tellOfRemovalsIf(() -> !(isOnTrial && isNew() && isAlone()));
     }
 
     /** The reason for which a member waits whose record names a rival. */
     public static String waitingFor(URI rival) {
         return "this member has data in a cluster of its own, but should belong to the cluster of the member at "
-                + rival + ". Both keep their data. To give up the data of this member, start it with an empty data dir"
-                + " and without --force-new-cluster, or restore all members with one --initial-cluster. To keep it,"
-                + " stop that cluster, and start this member once with --force-new-cluster";
+                + rival + ". Both keep their data. To keep the data of this member, stop that cluster, and start this"
+                + " member once with --force-new-cluster. To give up the data of this member, start it with an empty"
+                + " data dir and without that flag, or restore all members with one --initial-cluster";
     }
 
     /** Completes when the run must stop. */
@@ -181,6 +195,11 @@ public final class LoneWatch {
         if (ofSender != null && ofSender.id() == admission.record().id()) {
             return Optional.empty(); // another name has led back to this member, or to a copy of it
         }
+        if (!isNew()
+                && cluster.clusterId() == clusterId
+                && removedAtStart.contains(cluster.sender().memberId())) {
+            return Optional.empty(); // the operator has chosen this member, which tells the other of its removal
+        }
         boolean canServe = cluster.isMajority(answers.sendersOf(cluster));
         ClusterMember self = selfIn(cluster).orElse(null);
         var evidence = new LoneEvidence(config.cluster(), cluster, self, canServe);
@@ -209,10 +228,10 @@ public final class LoneWatch {
 
     /** Thread-safe. A write that arrives while the run stops for an objection does not take that objection back. */
     private boolean isNew() {
-        if (isForced && (!node.applier().hasNewClientWrite() || objection.isDone())) {
+        if (isOnTrial && (!node.applier().hasNewClientWrite() || objection.isDone())) {
             return true;
         }
-        boolean isFirstRun = isForced || membersAtStart.stream().noneMatch(ClusterMember::hasStarted);
+        boolean isFirstRun = isOnTrial || membersAtStart.stream().noneMatch(ClusterMember::hasStarted);
         return isFirstRun && node.clock().nowNs() < newUntilNs;
     }
 

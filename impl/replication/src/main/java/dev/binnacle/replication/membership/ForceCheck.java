@@ -74,14 +74,14 @@ public final class ForceCheck {
         return true;
     }
 
-    /** With both remedies. A copy drops no write while its original runs. */
+    /** With both remedies. A copy drops no write while its original runs, and a member without peers drops none. */
     Optional<String> laterBackup(Answers answers, InitialData data) {
         DataDirRecord record = files.record();
         boolean isCopy = answers.clusters().entrySet().stream()
                 .filter(reply -> isSame(reply.getValue()))
                 .anyMatch(reply -> config.peerUrls().contains(reply.getKey())
                         || selfIn(reply.getValue()).isEmpty());
-        return record == null || files.isEmpty() || isCopy
+        return record == null || files.isEmpty() || record.peerUrls().isEmpty() || isCopy
                 ? Optional.empty()
                 : data.laterBackup(record)
                         .map(finding ->

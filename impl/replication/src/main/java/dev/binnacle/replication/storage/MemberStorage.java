@@ -1,6 +1,8 @@
 package dev.binnacle.replication.storage;
 
+import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Entry;
+import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.ServerIds;
 import dev.binnacle.statemachine.members.ClusterMember;
@@ -53,6 +55,10 @@ public record MemberStorage<D extends DurableState>(
 
     /** The members as they will be if all entries of the log are applied. */
     public List<ClusterMember> membersAfterLog() {
+        return tableAfterLog().members();
+    }
+
+    public MemberTable tableAfterLog() {
         AppliedState applied = backend.applied();
         MemberTable table = applied.table();
         for (Entry entry : recovered.entries()) {
@@ -62,7 +68,17 @@ public record MemberStorage<D extends DurableState>(
                 table = table.after(MemberCodec.decode(proposal, ProposalHeader.SIZE_BYTES));
             }
         }
-        return table.members();
+        return table;
+    }
+
+    /** The index of the last entry of the log that removes a member; 0 if there is none. */
+    public long lastRemovalIndex() {
+        return recovered.entries().stream()
+                .filter(entry -> entry.kind() == EntryKind.CONFIGURATION
+                        && ConfigurationChange.decode(entry.payload()).kind() == ConfigurationChange.Kind.REMOVE)
+                .mapToLong(Entry::index)
+                .max()
+                .orElse(0);
     }
 
     /** The id of this member in Raft. */

@@ -42,6 +42,7 @@ public final class StorageOpener<D extends DurableState> {
     private final RandomGenerator random;
     private final LongSupplier wallTimeMs;
     private boolean forcesNewCluster;
+    private Force force = Force.NONE;
 
     public StorageOpener(ReplicaConfig config, MemberFiles<D> files, RandomGenerator random) {
         this(config, files, random, () -> 0);
@@ -72,6 +73,14 @@ public final class StorageOpener<D extends DurableState> {
     /** Whether opening the files removes all other members. At first that is as the flag says. */
     public boolean forcesNewCluster() {
         return forcesNewCluster;
+    }
+
+    /** For the run that begins. The flag acts for no later one, where it would remove the members added since. */
+    public Force takeForce() {
+        Force taken = force;
+        force = Force.NONE;
+        forcesNewCluster = false;
+        return taken;
     }
 
     public void setForcesNewCluster(boolean forces) {
@@ -281,6 +290,7 @@ public final class StorageOpener<D extends DurableState> {
             RecoveredLog reconciled = reconcile(wal, log, applied);
             if (forcesNewCluster() && (initialMembers.isEmpty() || !members.isEmpty())) {
                 ForcedNewCluster.requireMember(reconciled, record.generation(), members);
+                force = record.rival() != null || force == Force.OVER_RIVAL ? Force.OVER_RIVAL : Force.ACTED;
                 // Its log may diverge from that of the former cluster, so nobody may take it for the same data dir.
                 long formerId = complete(record).id();
                 record = complete(DataDirRecord.create(random, record.generation(), Origin.RESTORED, List.of())

@@ -108,6 +108,8 @@ final class StoryEnd {
         } else if (waits.containsValue(Cause.LATER_BACKUP)) {
             cluster.runOnly(List.of());
             cluster.members().forEach(OperatedMachine::giveUpBackedUpKeys);
+        } else if (story.has(Verb.ISOLATE) && waits.containsValue(Cause.OWN_CLUSTER)) {
+            cluster.runOnly(List.of()); // the former members stay off, and the survivor still has its flag
         } else if (story.has(Verb.RESTORE)
                 && Stream.of(Cause.REFUSED, Cause.TWO_CLUSTERS, Cause.OTHER_URLS, Cause.OWN_CLUSTER)
                         .anyMatch(waits::containsValue)) {

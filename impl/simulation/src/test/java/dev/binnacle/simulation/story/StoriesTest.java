@@ -295,6 +295,18 @@ class StoriesTest {
     }
 
     @Test
+    void a_forced_member_that_is_in_use_serves_on_when_it_boots_after_the_former_majority() {
+        assertThat(play("found 3 new; isolate 1; serve 1; stop; idle 23; idle 123; expect service"))
+                .isEqualTo(Ending.ALL_SERVE);
+    }
+
+    @Test
+    void a_forgotten_flag_does_not_end_the_majority_for_which_its_member_has_stopped() {
+        assertThat(play("found 3 new; isolate 1; serve 1; idle 123; force 1; idle 123; expect 1 own-cluster"))
+                .isEqualTo(Ending.ALL_WAIT); // the story counts only m1
+    }
+
+    @Test
     void a_rescue_waits_while_the_backup_has_writes_that_the_survivor_lacks() {
         assertThat(play("found 3 auto; stop; serve 23; write; back-up; stop; empty 23; rescue 1;"
                         + " expect 1 later-backup; expect 23 no-answer"))
