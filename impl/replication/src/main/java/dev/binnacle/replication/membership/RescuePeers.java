@@ -6,8 +6,8 @@ import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import java.net.URI;
 import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -44,14 +44,14 @@ public final class RescuePeers {
 
     /** The answers of the listed members, and those of the others if their cluster has a majority without this one. */
     public Answers participants(Answers all) {
-        SortedMap<URI, ClusterMembers> leftOut = leftOut(all);
+        NavigableMap<URI, ClusterMembers> leftOut = leftOut(all);
         leftOut.values().removeIf(cluster -> !cluster.isMajority(all.sendersOf(cluster)));
         leftOut.putAll(listed(all));
         return new Answers(leftOut, all.failures());
     }
 
     /** The answers of the peers that the list leaves out, and that run with this member's cluster or wait. */
-    SortedMap<URI, ClusterMembers> leftOut(Answers all) {
+    NavigableMap<URI, ClusterMembers> leftOut(Answers all) {
         if (!Collections.disjoint(all.clusters().keySet(), config.peerUrls())) {
             return new TreeMap<>();
         }
@@ -59,7 +59,7 @@ public final class RescuePeers {
         Set<Long> listedIds = listed(all).values().stream()
                 .map(reply -> reply.sender().memberId())
                 .collect(Collectors.toSet());
-        SortedMap<URI, ClusterMembers> replies = new TreeMap<>(all.replies());
+        NavigableMap<URI, ClusterMembers> replies = new TreeMap<>(all.replies());
         config.peerUrls().forEach(replies::remove);
         replies.values()
                 .removeIf(reply -> listedIds.contains(reply.sender().memberId())
@@ -67,8 +67,8 @@ public final class RescuePeers {
         return replies;
     }
 
-    private SortedMap<URI, ClusterMembers> listed(Answers all) {
-        SortedMap<URI, ClusterMembers> replies = new TreeMap<>(all.replies());
+    private NavigableMap<URI, ClusterMembers> listed(Answers all) {
+        NavigableMap<URI, ClusterMembers> replies = new TreeMap<>(all.replies());
         replies.keySet().retainAll(config.cluster().otherUrls());
         return replies;
     }
