@@ -71,6 +71,18 @@ class ChangeMergerTest {
     }
 
     @Test
+    void a_merge_is_due_when_an_own_file_follows_those_of_a_former_leader() throws IOException {
+        ChangeMerger merger = merger(3, 1 << 20);
+        timeline.addThrough(9);
+        merger.merge();
+        timeline.addThrough(14);
+
+        merger.add(sized(timeline.add(pointAt(15)), 1));
+
+        assertThat(merger.isDue()).isTrue();
+    }
+
+    @Test
     void few_files_are_merged_if_they_are_large_but_never_the_newest() throws IOException {
         ChangeMerger merger = merger(200, 400);
         merger.merge();
