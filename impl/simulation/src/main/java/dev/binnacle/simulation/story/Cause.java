@@ -20,6 +20,7 @@ enum Cause {
     OWN_CLUSTER(
             "it has data in a cluster of its own, beside the one to which it should belong",
             "has data in a cluster of its own.*start it with an empty data dir",
+            Verb.BACK,
             Verb.EMPTY,
             Verb.RESTORE,
             Verb.FORCE),

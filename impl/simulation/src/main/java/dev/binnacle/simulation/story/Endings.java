@@ -35,6 +35,10 @@ final class Endings {
             // The first member of a grown cluster is a majority of its old snapshot.
             row("found 1.*snapshot; grow; grow;.*run 1; idle 1", "1 outgrown"),
             // If a leader of the others reaches it before it has elected itself, it follows that leader.
+            // If its flags list the others, it may find their majority before it serves.
+            row("found 1 auto.*snapshot; grow; grow;", "1 outgrown")
+                    .or("1 own-cluster")
+                    .orService(),
             row("found 1.*snapshot; grow; grow;", "1 outgrown").orService(),
             // The cluster that serves has forgotten the addition of m4, unless a member with the newer log wins.
             row("grow; write; stop; back 00 00 (00 --; run 12|-- --; run 12;)", "4 diverged"),

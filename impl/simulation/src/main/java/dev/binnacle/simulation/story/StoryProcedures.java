@@ -346,7 +346,9 @@ final class StoryProcedures {
         }
         cluster.members().stream().filter(machine -> !intact.contains(machine)).forEach(this::wipe);
         OperatedMachine survivor = Collections.max(
-                intact, Comparator.comparing(machine -> machine.keys().containsAll(acknowledged)));
+                intact,
+                Comparator.comparing((OperatedMachine machine) -> machine.keys().containsAll(acknowledged))
+                        .thenComparingInt(machine -> machine.keys().size()));
         rescue(survivor);
         judge.keepAlso(acknowledged);
     }
