@@ -11,6 +11,9 @@ import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
+import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
+import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
+import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.io.BufferedReader;
@@ -71,7 +74,28 @@ public final class JetcdDriver implements ClientInterceptor {
         }
     }
 
-    private void watch(String task, List<String> args) {
+    /** jetcd 0.7 sets the handler of a watch after it has sent the request, and drops the responses in between. */
+    private <Q, R> ClientCall<Q, R> afterOpening(ClientCall<Q, R> stream) {
+        return new SimpleForwardingClientCall<>(stream) {
+            @Override
+            public void start(Listener<R> listener, Metadata headers) {
+                super.start(
+                        new SimpleForwardingClientCallListener<>(listener) {
+                            @Override
+                            public void onMessage(R response) {
+                                awaitOpening();
+                                super.onMessage(response);
+                            }
+                        },
+                        headers);
+            }
+        };
+    }
+
+    /** Returns when no thread is in {@link #watch}. */
+    private synchronized void awaitOpening() {}
+
+    private synchronized void watch(String task, List<String> args) {
         WatchOption option = WatchOption.builder()
                 .withRevision(Long.parseLong(args.get(1)))
                 .withRequireLeader(Boolean.parseBoolean(args.get(2)))
@@ -119,6 +143,9 @@ public final class JetcdDriver implements ClientInterceptor {
 
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+        if (method.getFullMethodName().endsWith("/Watch")) {
+            return afterOpening(next.newCall(method, options));
+        }
         List<String> args = call;
         if (args.isEmpty() || !method.getFullMethodName().endsWith("/Range")) {
             return next.newCall(method, options);
