@@ -20,6 +20,7 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        HeapGrowthLimit.applyToCommand();
         System.exit(run(args, System.out, System.err));
     }
 

@@ -2,6 +2,7 @@ package dev.binnacle.server;
 
 import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.cli.ExitCodes;
+import dev.binnacle.cli.HeapGrowthLimit;
 import dev.binnacle.cli.Main;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
@@ -18,7 +19,6 @@ import dev.binnacle.replication.Termination;
 import dev.binnacle.replication.config.Release;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.system.SystemClock;
-import dev.binnacle.server.jvm.HeapGrowthLimit;
 import dev.binnacle.server.jvm.StopSignals;
 import dev.binnacle.tls.HostNames;
 import dev.binnacle.tls.NativeCiphers;

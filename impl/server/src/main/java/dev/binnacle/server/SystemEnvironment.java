@@ -2,6 +2,7 @@ package dev.binnacle.server;
 
 import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.backup.ship.ShippingSetup;
+import dev.binnacle.cli.HeapGrowthLimit;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.config.MemoryLimits;
 import dev.binnacle.datadir.DataDir;
@@ -19,7 +20,6 @@ import dev.binnacle.replication.runtime.Scheduler;
 import dev.binnacle.replication.storage.MemberFiles;
 import dev.binnacle.replication.system.ThreadScheduler;
 import dev.binnacle.replication.system.TraceFile;
-import dev.binnacle.server.jvm.HeapGrowthLimit;
 import dev.binnacle.server.jvm.HeapMonitor;
 import dev.binnacle.server.jvm.ManyKeysMark;
 import java.security.SecureRandom;

@@ -1,11 +1,13 @@
-package dev.binnacle.server.jvm;
+package dev.binnacle.cli;
 
 import java.time.Duration;
+import java.util.Timer;
+import java.util.TimerTask;
 import java.util.function.LongSupplier;
 
 /**
- * Starts full collections, so that the heap follows what the member needs. The serial collector of JDK 25 starts none
- * while the heap can still grow, so a member would fill half of the machine's memory with garbage.
+ * Starts full collections, so that the heap follows what the process needs. The serial collector of JDK 25 starts none
+ * while the heap can still grow, so a member or a restore would fill half of the machine's memory with garbage.
  *
  * <p>A full collection stops all requests for a tenth of a second or more. So it waits until the member is idle. Under
  * a lasting load it waits for so much garbage that it delays far fewer than one request in a thousand.
@@ -19,6 +21,9 @@ public final class HeapGrowthLimit {
     public static final Duration INTERVAL = Duration.ofMillis(500);
 
     public static final Duration LOAD_INTERVAL = Duration.ofSeconds(10);
+
+    /** A command that copies a database leaves several hundred megabytes of garbage in a second. */
+    private static final long COMMAND_INTERVAL_MS = 100;
 
     /** The young generation and the objects of an empty member. */
     private static final long FIXED_BYTES = 56L << 20;
@@ -40,6 +45,20 @@ public final class HeapGrowthLimit {
         this.collect = collect;
         this.collectedHeapBytes = heapBytes.getAsLong();
         this.idleHeapBytes = collectedHeapBytes;
+    }
+
+    /** Limits the heap of a process that is busy until it ends, if the launcher has asked for that. */
+    static void applyToCommand() {
+        if (Boolean.getBoolean(PROPERTY)) {
+            HeapGrowthLimit limit = new HeapGrowthLimit(Runtime.getRuntime()::totalMemory, System::gc);
+            TimerTask check = new TimerTask() {
+                @Override
+                public void run() {
+                    limit.check();
+                }
+            };
+            new Timer("heap-limit", true).schedule(check, COMMAND_INTERVAL_MS, COMMAND_INTERVAL_MS);
+        }
     }
 
     /** Collects if the part of the heap that grows with the store has doubled, and has grown by much. */

@@ -1,4 +1,4 @@
-package dev.binnacle.server.jvm;
+package dev.binnacle.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
