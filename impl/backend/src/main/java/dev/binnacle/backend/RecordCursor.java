@@ -15,6 +15,7 @@ import java.util.Arrays;
  */
 final class RecordCursor implements AutoCloseable {
     private static final int INITIAL_BYTES = 1 << 10;
+    private static final byte[] NO_BYTES = {};
 
     private final RocksFiles files;
     private final RangeCursor pairs;
@@ -43,6 +44,10 @@ final class RecordCursor implements AutoCloseable {
 
     Revision revision() {
         return revision;
+    }
+
+    int sizeBytes() {
+        return pairs.readValue(NO_BYTES);
     }
 
     /** In {@link Family#RECORDS}: the bytes of the record. */

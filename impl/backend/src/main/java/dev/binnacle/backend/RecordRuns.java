@@ -17,7 +17,7 @@ final class RecordRuns {
     /** The steps to a record that are cheaper than its look-up. */
     private static final int STEP_COUNT_MAX = 3;
 
-    /** A step over a larger record may have to read a block. */
+    /** A step over a larger record has to read its blocks, and costs one more step for so many bytes. */
     private static final int SMALL_RECORD_BYTES = 2 << 10;
 
     private RecordRuns() {}
@@ -62,9 +62,11 @@ final class RecordRuns {
             int freeStepCount = STEP_COUNT_MAX;
             for (Wanted next : run) {
                 while (cursor.revision().compareTo(next.at) < 0) {
-                    if (freeStepCount-- == 0 || !cursor.next()) {
+                    if (freeStepCount <= 0 || !cursor.next()) {
                         return;
                     }
+                    boolean isSkipped = cursor.revision().compareTo(next.at) < 0;
+                    freeStepCount -= 1 + (isSkipped ? cursor.sizeBytes() / SMALL_RECORD_BYTES : 0);
                 }
                 if (cursor.revision().compareTo(next.at) == 0) {
                     freeStepCount += reader.read(cursor, next.index) < SMALL_RECORD_BYTES ? STEP_COUNT_MAX : 1;

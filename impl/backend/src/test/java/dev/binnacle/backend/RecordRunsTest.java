@@ -62,12 +62,26 @@ class RecordRunsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"23, 1, 10, 0", "24, 1, 10, 24", "30, 3, 10, 30", "30, 4, 10, 0", "30, 1, 5000, 30", "30, 2, 5000, 3"})
+    @CsvSource({"23, 1, 10, 0", "24, 1, 10, 24", "30, 3, 10, 30", "30, 4, 10, 0", "30, 1, 5000, 30", "30, 2, 5000, 1"})
     void a_cursor_reads_only_many_records_that_are_close(int wantedCount, int distance, int sizeBytes, int readCount) {
         try (backend) {
             write(120, 1, sizeBytes);
 
             assertThat(countReadByCursor(wantedCount, distance)).isEqualTo(readCount);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, 30", "100000, 1"})
+    void a_cursor_gives_up_if_large_records_lie_between_small_ones(int otherSizeBytes, int readCount) {
+        try (backend) {
+            for (int main = 1; main <= 90; main++) {
+                backend.append(main, 0, record(main, 0, main % 3 == 1 ? 10 : otherSizeBytes));
+            }
+            backend.markApplied(1, 1);
+            backend.flush();
+
+            assertThat(countReadByCursor(30, 3)).isEqualTo(readCount);
         }
     }
 
