@@ -97,7 +97,7 @@ class PhysicalRunTest {
                         "NoWaste");
     }
 
-    /** The member runs again before the judges next look at the faults, and needs 42 s to heal. */
+    /** The member runs again before the judges next look at the faults, and needs more than one recovery to heal. */
     @Test
     void a_member_that_loses_its_data_has_two_recoveries_however_briefly_it_was_down() {
         SimulationResult result = Simulation.run("""
@@ -107,7 +107,7 @@ class PhysicalRunTest {
                 at 8000 burst member=leader count=2 bytes=1000000
                 at 20078 slow-disk member=all sync-ms=2000
                 at 20078 link from=all to=all kbits=1000000 rtt-ms=1 queue-ms=0
-                at 21370 wipe member=3 what=data-dir down-ms=18
+                at 21420 wipe member=3 what=data-dir down-ms=5
                 """);
 
         assertThat(result.isOk()).as(result::summary).isTrue();

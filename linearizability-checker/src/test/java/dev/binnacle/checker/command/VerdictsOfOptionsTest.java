@@ -158,6 +158,7 @@ class VerdictsOfOptionsTest {
                 "0 write 1; 1 read 1; 1 read nil | --threads 1 | 1",
                 "1 read nil; 0 write 1; 1 read 1 | --initial 0 | 0",
                 "1 read nil; 0 write 1; 1 read 1 | --initial 0 --count-nil-reads | 1",
+                "1 read nil; 0 write 1; 1 read 1 | --initial 0 --consistency sequential | 1",
                 "0 write 0; 1 read nil | --initial 0 | 1",
                 "0 write [nil 3] -> [1 3]; 1 read [nil nil] | --model versioned-register | 1",
                 "0 read-init nil -> 0; 0 write 1; 0 read 1 | --consistency causal | 0",
