@@ -146,14 +146,13 @@ final class SnapshotStreamHandler {
         }
 
         private void onChunks(SnapshotCursor cursor, List<SnapshotResponse> chunks) {
+            chunks.forEach(stream::send);
             if (cursor.isDone) {
-                chunks.forEach(stream::send);
                 cursor.close();
                 metrics.recordSnapshot(cursor.startNs);
                 stream.close(Status.OK);
             } else {
-                continueOrPause(cursor); // first, so that the next chunks are read while these are sent
-                chunks.forEach(stream::send);
+                continueOrPause(cursor);
             }
         }
 
