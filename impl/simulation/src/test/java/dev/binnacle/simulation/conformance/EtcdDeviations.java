@@ -7,6 +7,7 @@ import com.google.protobuf.Descriptors;
 import com.google.protobuf.Message;
 import dev.binnacle.etcd.api.DeleteRangeRequest;
 import dev.binnacle.etcd.api.HashKVRequest;
+import dev.binnacle.etcd.api.HashKVResponse;
 import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.KeyValue;
 import dev.binnacle.etcd.api.LeaseGrantRequest;
@@ -26,9 +27,10 @@ import io.grpc.MethodDescriptor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** How a real server may differ from the model: what the API leaves open, and five bugs of etcd 3.7.1. */
+/** How a real server may differ from the model: what the API leaves open, and the known bugs of etcd 3.7. */
 final class EtcdDeviations {
     /** Go keeps the order of equal elements only in a list of at most this size. */
     private static final int STABLE_SORT_COUNT_MAX = 12;
@@ -45,6 +47,14 @@ final class EtcdDeviations {
     /** etcd then takes the hash that this compaction has stored for that of the newest revision, which 0 requests. */
     static boolean isWrongAfterCompactionToZero(Message request) {
         return request instanceof HashKVRequest hash && hash.getRevision() == 0;
+    }
+
+    /**
+     * If a revision has deleted the last keys, the hash that etcd stores in a compaction to it lacks the records that
+     * the previous compaction has kept. The hash that it computes for the same revision includes them.
+     */
+    static boolean isWrongAfterCompactionWithoutKeys(Message response, Set<Long> revisions) {
+        return response instanceof HashKVResponse hash && revisions.contains(hash.getHashRevision());
     }
 
     /** The model's response as etcd 3.7 gives it: a read of only keys has no leases, unless it sorts by value. */

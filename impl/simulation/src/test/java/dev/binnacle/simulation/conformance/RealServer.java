@@ -5,6 +5,7 @@ import com.google.protobuf.Message;
 import dev.binnacle.etcd.api.CompactionRequest;
 import dev.binnacle.etcd.api.CompactionResponse;
 import dev.binnacle.etcd.api.KVGrpc;
+import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.WatchCancelRequest;
 import dev.binnacle.etcd.api.WatchCreateRequest;
 import dev.binnacle.etcd.api.WatchGrpc;
@@ -44,6 +45,7 @@ final class RealServer implements AutoCloseable {
     private final String etcdRelease;
     private final ManagedChannel channel;
     private final Map<Integer, RealCall> watchStreams = new HashMap<>();
+    private final Set<Long> compactionsWithoutKeys = new HashSet<>(); // only of etcd
     private long comparedCount;
     private boolean wasCompactedToZero;
 
@@ -65,12 +67,18 @@ final class RealServer implements AutoCloseable {
         Message request = requests.get(0);
         if (EtcdDeviations.isKnownToBeWrong(method, request)
                 || (etcdRelease.startsWith("3.6.") && method.equals(KVGrpc.getRangeStreamMethod()))
-                || (wasCompactedToZero && EtcdDeviations.isWrongAfterCompactionToZero(request))) {
+                || (wasCompactedToZero && EtcdDeviations.isWrongAfterCompactionToZero(request))
+                || responses.stream()
+                        .anyMatch(each ->
+                                EtcdDeviations.isWrongAfterCompactionWithoutKeys(each, compactionsWithoutKeys))) {
             return;
         }
         if (request instanceof CompactionRequest compaction && status.isOk()) {
             wasCompactedToZero |= compaction.getRevision() == 0;
             awaitWatches(((CompactionResponse) responses.get(0)).getHeader().getRevision());
+            if (!etcdRelease.isEmpty() && keyCountAt(compaction.getRevision()) == 0) {
+                compactionsWithoutKeys.add(compaction.getRevision());
+            }
         }
         RealCall call = new RealCall(method);
         requests.forEach(each ->
@@ -94,6 +102,19 @@ final class RealServer implements AutoCloseable {
                 status.getCode(),
                 Objects.toString(status.getDescription(), ""),
                 EtcdDeviations.comparable(request, responses));
+    }
+
+    private long keyCountAt(long revision) {
+        ByteString all = ClientSession.bytes("\0");
+        return KVGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .range(RangeRequest.newBuilder()
+                        .setKey(all)
+                        .setRangeEnd(all)
+                        .setRevision(revision)
+                        .setCountOnly(true)
+                        .build())
+                .getCount();
     }
 
     /** etcd lets all watches of the past catch up together, ten times a second. A compaction must not overtake them. */

@@ -133,6 +133,23 @@ class KeySpaceTest {
         assertThat(store.view().hashKv(0)).isEqualTo(store.view().hashKv(2));
     }
 
+    /** Otherwise, a member that has finished the compaction would seem to differ from one that has not. */
+    @Test
+    void a_compaction_to_the_deletion_of_all_keys_does_not_change_the_hash_of_that_revision() {
+        apply(TestCommands.put("a", "1"));
+        apply(TestCommands.put("b", "1"));
+        apply(new Command.Compact(3));
+        compactAll();
+        apply(new TxnOp.DeleteRange(KeyRange.all(), false));
+        View.HashKv before = store.view().hashKv(4);
+
+        apply(new Command.Compact(4));
+        compactAll();
+
+        assertThat(before.hash()).isEqualTo(108040959); // the response of etcd 3.7.5 before its compaction
+        assertThat(store.view().hashKv(4)).isEqualTo(before);
+    }
+
     @Test
     void a_record_without_a_key_only_raises_the_revision() {
         backend.append(5, 0, new MvccKeyValue(TestCommands.bytes("a"), 5, 5, 1, TestCommands.bytes("v"), 0));
