@@ -36,6 +36,9 @@ final class WatchStreamCheck {
     /** Whether a watch has awaited an event while its caller lacked the permission. A snapshot can skip that time. */
     private boolean wasForbidden;
 
+    /** The compact revision when that began. The member may have ended the stream before any later compaction. */
+    private long compactedWhenForbidden;
+
     /** Whether the caller has had the right to a watch on this stream. */
     private boolean hasLogin;
 
@@ -83,7 +86,7 @@ final class WatchStreamCheck {
                 WatchRequest.newBuilder().setCreateRequest(request).build();
         boolean isAllowed = !isForbidden(ModelWatch.keysOf(request));
         if (!isAllowed && hasLogin && !model.permissions().accounts().containsKey(caller.commonName())) {
-            wasForbidden = true;
+            expectForbiddenEnd();
             call.requests().send(message);
             session.await(
                     "a new watch ends a stream whose caller is no user",
@@ -227,7 +230,16 @@ final class WatchStreamCheck {
         for (ModelWatch watch : watches.values()) {
             boolean isForbidden = isForbidden(watch.keys());
             watch.setForbidden(isForbidden);
-            wasForbidden |= isForbidden && watch.awaitsEvents();
+            if (isForbidden && watch.awaitsEvents()) {
+                expectForbiddenEnd();
+            }
+        }
+    }
+
+    private void expectForbiddenEnd() {
+        if (!wasForbidden) {
+            wasForbidden = true;
+            compactedWhenForbidden = model.keySpace().compactRevision();
         }
     }
 
@@ -292,13 +304,15 @@ final class WatchStreamCheck {
         }
     }
 
-    /** Each watch outlasts the compactions so far, unless they have removed an event that the stream still owes. */
+    /** Each watch outlasts the compactions before the end, unless they have removed an event that the stream owes. */
     private void requireResumable() {
         long owedRevision = watches.values().stream()
                 .mapToLong(ModelWatch::nextEventRevision)
                 .min()
                 .orElseThrow();
-        long revisionMin = Math.min(owedRevision, model.keySpace().compactRevision());
+        long compacted =
+                wasForbidden ? compactedWhenForbidden : model.keySpace().compactRevision();
+        long revisionMin = Math.min(owedRevision, compacted);
         for (WatchCreateRequest request : resumptions) {
             session.require(
                     wasAbsent || request.getStartRevision() >= revisionMin,
