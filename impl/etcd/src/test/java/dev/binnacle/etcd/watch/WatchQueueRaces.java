@@ -13,10 +13,12 @@ import dev.binnacle.store.Event;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.watch.WatchResponse.Events;
+import dev.binnacle.store.watch.WatchResponse.Progress;
 import dev.binnacle.store.watch.WatchResponse.WatchedEvent;
 import dev.binnacle.store.watch.WatchSink;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 
 /**
@@ -46,6 +48,29 @@ final class WatchQueueRaces {
                     .isEqualTo(
                             LongStream.rangeClosed(1, acceptedRevision).boxed().toList());
             assertThat(acceptedRevision == REVISION_COUNT || server.member.sinkReadyCount.get() > readyCountAtOffer)
+                    .as("the store hears that the queue has room again")
+                    .isTrue();
+        }
+    }
+
+    /** With notifications, because a refused event also waits for memory, and the end of that wait tells the store. */
+    void the_store_hears_of_the_room_if_the_queue_is_emptied_during_a_refusal() {
+        server.member.queuedCountMax = 1;
+        server.open(WatchGrpc.getWatchMethod());
+        WatchSink queue = server.member.watchSink;
+        Progress notification = new Progress(0, 1);
+
+        for (int round = 0; round < REVISION_COUNT; round++) {
+            assertThat(queue.offer(notification)).isTrue();
+            int readyCount = server.member.sinkReadyCount.get();
+            AtomicBoolean isAccepted = new AtomicBoolean();
+
+            var store = onNewThread(() -> isAccepted.set(queue.offer(notification)));
+            server.run();
+            store.join();
+            server.run();
+
+            assertThat(isAccepted.get() || server.member.sinkReadyCount.get() > readyCount)
                     .as("the store hears that the queue has room again")
                     .isTrue();
         }
