@@ -6,6 +6,7 @@ import dev.binnacle.etcd.api.PutRequest;
 import dev.binnacle.simulation.scenario.SimulationConfig;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.spec.invariant.InvariantViolation;
+import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.mvcc.View;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -92,10 +93,18 @@ final class PodSet {
         }
     }
 
+    /** A member that has served may since have begun to heal. Another loss would then leave no majority. */
     void awaitWrites(String occasion, List<Machine> expected) {
         pass(STEP_MS); // for the responses that are under way
         served.clear();
-        await("not every member serves " + occasion, () -> served.containsAll(expected));
+        await(
+                "not every member serves " + occasion,
+                () -> served.containsAll(expected) && expected.stream().allMatch(PodSet::servesAmongVoters));
+    }
+
+    private static boolean servesAmongVoters(Machine machine) {
+        return machine.acceptsCalls()
+                && machine.clientPort().view().members().stream().noneMatch(ClusterMember::isLearner);
     }
 
     private void checkIdentity(Machine machine) {
