@@ -12,12 +12,14 @@ import dev.binnacle.datadir.migration.EtcdDataDir;
 import dev.binnacle.datadir.restore.InitialRestore;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
+import dev.binnacle.raft.SnapshotMeta;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.replication.storage.ProposalHeader;
 import dev.binnacle.replication.storage.StorageOpener;
 import dev.binnacle.replication.system.SystemClock;
+import dev.binnacle.statemachine.file.DirectoryLock;
 import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.command.TxnOp;
@@ -159,6 +161,37 @@ class StoppedMemberCommandsTest {
 
         assertHasWrite("%a/member/set-aside/kv");
         assertHasWrite("%b/member.old");
+    }
+
+    @Test
+    void no_command_reads_a_database_that_ends_before_its_log_begins() throws Exception {
+        MemberConfig config = killedMember("a", "a/member/wal");
+        MemberStorage<?> storage = new StorageOpener<>(
+                        config.replica(), new StoreFiles(config), new SplittableRandom(1))
+                .open()
+                .orElseThrow();
+        storage.wal()
+                .resetTo(new SnapshotMeta(9, 1, storage.recovered().snapshot().membership()));
+        storage.close();
+
+        for (String words : List.of("inspect %a", "restore %a --data-dir %restored", "export %a.db --data-dir %a")) {
+            assertThat(run(words)).as(words).isNotZero();
+            assertThat(output).as(words).contains("the database is older than the log");
+        }
+    }
+
+    @Test
+    void a_log_that_is_in_use_is_not_read_and_a_refusal_leaves_no_lock() throws Exception {
+        killedMember("a", "log-a");
+        killedMember("b", "log-b");
+        assertThat(run("inspect %a --wal-dir %log-b")).isNotZero();
+
+        DirectoryLock writer =
+                DirectoryLock.tryExclusive(directory.resolve("log-b")).orElseThrow();
+        try (writer) {
+            assertThat(run("inspect %b --wal-dir %log-b")).isNotZero();
+            assertThat(output).contains("a member is running on the log");
+        }
     }
 
     private void restoreAtFirstStart(String source) throws Exception {

@@ -11,9 +11,13 @@ import dev.binnacle.datadir.migration.EtcdDataDir;
 import dev.binnacle.datadir.migration.EtcdGuard;
 import dev.binnacle.datadir.migration.EtcdMigration;
 import dev.binnacle.datadir.migration.EtcdReturn;
+import dev.binnacle.datadir.restore.InitialRestore;
+import dev.binnacle.replication.membership.SurvivorRestore;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.MemberFiles;
 import dev.binnacle.replication.storage.StorageOpener;
+import dev.binnacle.replication.system.SystemClock;
+import dev.binnacle.statemachine.file.Mounts;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -153,6 +157,38 @@ class SyncsTest {
         assertThat(calls)
                 .filteredOn(call -> call.matches("write.*|open.*|.*etAside"))
                 .startsWith("deleteSetAside", "writeRecord", "setAside", "writeRecord", "writeLabel", "openLog");
+    }
+
+    @Test
+    void a_merge_of_two_directories_syncs_the_new_names_before_the_former_ones() throws Exception {
+        Files.createFile(Files.createDirectory(directory.resolve("from")).resolve("file"));
+        Files.createDirectory(directory.resolve("to"));
+
+        assertThat(syncsOf(() -> Mounts.move(directory.resolve("from"), directory.resolve("to"))))
+                .containsExactly("to", "from");
+    }
+
+    @Test
+    void a_rescue_syncs_its_mark_then_the_moved_log_and_then_the_moved_data_dir() throws Exception {
+        Map<String, String> flags = Map.of(
+                "data-dir",
+                directory.resolve("root").toString(),
+                "wal-dir",
+                directory.resolve("log").toString(),
+                "initial-cluster-state",
+                "auto",
+                "initial-restore",
+                "member:default@2026-03-04T09:15:00Z");
+        MemberConfig config = ConfigLoader.load(flags, Map.of()).config();
+        var opener = new StorageOpener<>(config.replica(), new StoreFiles(config), new SplittableRandom(1));
+        assertThat(opener.open()).isEmpty();
+        opener.create(InitialState.ofNewCluster(config.replica())).close();
+        SurvivorRestore rescue =
+                new InitialRestore(config, new SystemClock()).fromSurvivor().orElseThrow();
+
+        assertThat(syncsOf(rescue::setAside))
+                .containsSubsequence("root/before-restore", "log/before-restore", "log")
+                .endsWith("log/before-restore", "log", "root/before-restore", "root");
     }
 
     /** Notes the calls of {@code target}, and of the log that it opens. */

@@ -92,4 +92,13 @@ class EtcdMembersTest {
 
         assertThat(EtcdMemberWriter.withoutHealing(healed)).asString().isEqualTo(member + "}");
     }
+
+    @Test
+    void only_a_known_member_gets_what_it_has_published() {
+        members.publish(new MemberCommand.PublishMember(1, "renamed", List.of("http://client")));
+        members.publish(new MemberCommand.PublishMember(2, "stranger", List.of()));
+
+        assertThat(members.list())
+                .containsExactly(new ClusterMember(1, "renamed", List.of("http://a"), List.of("http://client"), false));
+    }
 }

@@ -50,4 +50,18 @@ class MemberCodecTest {
 
         assertThat(MemberCodec.decodeTable(MemberCodec.encodeTable(table))).isEqualTo(table);
     }
+
+    @Test
+    void a_command_with_a_further_byte_is_refused() {
+        RECORDED.values()
+                .forEach(hex -> assertThatThrownBy(
+                                () -> MemberCodec.decode(HexFormat.of().parseHex(hex + "00"), 0))
+                        .isInstanceOf(IllegalArgumentException.class));
+    }
+
+    @Test
+    void one_byte_after_a_header_is_no_command() {
+        assertThat(MemberCodec.isMemberCommand(HexFormat.of().parseHex("ff01"), 1))
+                .isFalse();
+    }
 }
