@@ -363,7 +363,7 @@ class BackupCommandTest {
                 .clusterId();
         try (BackupTarget target = BackupUrl.parse(shared.toString()).open()) {
             Timeline timeline =
-                    new Timeline("00000" + number + "-00000000", hasOwnFlags ? ownId : 1, false, timeMs, key.id());
+                    new Timeline("00000" + number + "-00000000", hasOwnFlags ? ownId : number, false, timeMs, key.id());
             timeline.write(target);
             TimelineFolder folder = new TimelineFolder(target, timeline, key);
             folder.writeEmpty(TimelineFolder.nameOfWriter(number));
@@ -394,6 +394,15 @@ class BackupCommandTest {
         assertThat(founding(shared, "").obstacle().orElseThrow())
                 .contains("@000001-", "@000002-")
                 .doesNotContain("--initial-restore=");
+    }
+
+    @Test
+    void the_advice_chooses_nothing_among_several_clusters_with_other_flags() throws Exception {
+        addTimeline(1, false, 1_000);
+        Path shared = addTimeline(2, false, 9_000_000);
+
+        assertThat(founding(shared, "").obstacle().orElseThrow())
+                .contains("several clusters may have written there", "@000001-", "@000002-");
     }
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.replication.storage.DiskSpace;
 import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.statemachine.file.FreeSpace;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import java.io.IOException;
@@ -66,6 +67,15 @@ class MoveForecastTest {
         assertThat(String.join("\n", forecast.facts()))
                 .contains("data: etcd 3.5, member", "disk: needs up to 97 MiB", "heap: needs up to 64 MiB");
         assertThat(etcd.files()).isEqualTo(before);
+    }
+
+    @Test
+    void free_space_is_stated_only_if_the_file_system_reports_it() throws Exception {
+        var sizeless = new MoveForecast.Machine(1L << 30, path -> new DiskSpace(0, FreeSpace.UNKNOWN.bytes()));
+
+        assertThat(new MoveForecast(etcd.config(), AMPLE).facts()).anyMatch(fact -> fact.endsWith("has 1024 MiB"));
+        assertThat(new MoveForecast(etcd.config(), sizeless).facts())
+                .anyMatch(fact -> fact.endsWith("reports no size"));
     }
 
     @Test
