@@ -12,24 +12,33 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.ClientInterceptor;
 import io.grpc.ForwardingClientCall.SimpleForwardingClientCall;
-import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.StreamObserver;
 import java.io.BufferedReader;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.lang.reflect.Field;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Drives jetcd with the commands of README.md. An instance is one session. */
 public final class JetcdDriver implements ClientInterceptor {
     private static final Map<String, JetcdDriver> SESSIONS = new ConcurrentHashMap<>();
+
+    /** jetcd 0.7 sets the handler of a watch after it has sent the request, and drops the responses in between. */
+    private static final boolean DROPS_EARLY_RESPONSES = System.getProperty("jetcd.version").startsWith("0.7.");
+
+    /** Lets the member answer before jetcd goes on, so that a gap in {@link #afterOpening} shows in every run. */
+    private static final long PAUSE_AFTER_REQUEST_NS = 50_000_000;
 
     private final Client client;
     private final Map<String, Watch.Watcher> watchers = new ConcurrentHashMap<>();
@@ -74,40 +83,56 @@ public final class JetcdDriver implements ClientInterceptor {
         }
     }
 
-    /** jetcd 0.7 sets the handler of a watch after it has sent the request, and drops the responses in between. */
+    /** The single thread on which jetcd resumes watches. */
+    private Executor watchThread() {
+        try {
+            Watch watches = client.getWatchClient();
+            Field executor = watches.getClass().getDeclaredField("executor");
+            executor.setAccessible(true);
+            return (Executor) executor.get(watches);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this release of jetcd resumes watches in another way", e);
+        }
+    }
+
+    /** Asks for the first response only when {@link #watchThread} has finished opening the stream. */
     private <Q, R> ClientCall<Q, R> afterOpening(ClientCall<Q, R> stream) {
         return new SimpleForwardingClientCall<>(stream) {
+            private volatile boolean isOpen;
+
             @Override
-            public void start(Listener<R> listener, Metadata headers) {
-                super.start(
-                        new SimpleForwardingClientCallListener<>(listener) {
-                            @Override
-                            public void onMessage(R response) {
-                                awaitOpening();
-                                super.onMessage(response);
-                            }
-                        },
-                        headers);
+            public void request(int count) {
+                if (isOpen) {
+                    stream.request(count);
+                } else {
+                    watchThread().execute(() -> {
+                        isOpen = true;
+                        stream.request(count);
+                    });
+                }
+            }
+
+            @Override
+            public void sendMessage(Q request) {
+                stream.sendMessage(request);
+                LockSupport.parkNanos(PAUSE_AFTER_REQUEST_NS);
             }
         };
     }
 
-    /** Returns when no thread is in {@link #watch}. */
-    private synchronized void awaitOpening() {}
-
-    private synchronized void watch(String task, List<String> args) {
+    private void watch(String task, List<String> args) throws ExecutionException, InterruptedException {
         WatchOption option = WatchOption.builder()
                 .withRevision(Long.parseLong(args.get(1)))
                 .withRequireLeader(Boolean.parseBoolean(args.get(2)))
                 .build();
-        Watch.Watcher watcher = client.getWatchClient()
+        Supplier<Watch.Watcher> open = () -> client.getWatchClient()
                 .watch(
                         bytes(args.get(0)),
                         option,
                         response -> response.getEvents()
                                 .forEach(event -> report(task, "event", event.getKeyValue().getModRevision())),
                         (Throwable error) -> reportError(task, error));
-        watchers.put(task, watcher);
+        CompletableFuture.runAsync(() -> watchers.put(task, open.get()), watchThread()).get();
     }
 
     private void lease(String task, String key, long seconds) throws ExecutionException, InterruptedException {
@@ -143,7 +168,7 @@ public final class JetcdDriver implements ClientInterceptor {
 
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-        if (method.getFullMethodName().endsWith("/Watch")) {
+        if (DROPS_EARLY_RESPONSES && method.getFullMethodName().endsWith("/Watch")) {
             return afterOpening(next.newCall(method, options));
         }
         List<String> args = call;
