@@ -35,13 +35,13 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
 
     private final LimitedHttpService httpService;
     private final HttpClientIdentity client;
-    private final Http1InputGate input;
+    private final InputGate input;
     private final ArrayDeque<PendingHttpRequest> waiting = new ArrayDeque<>();
     private @Nullable HttpExchange current;
     private Runnable afterResponse = () -> {};
     private boolean isInputClosed;
 
-    Http1RequestHandler(LimitedHttpService httpService, HttpClientIdentity client, Http1InputGate input) {
+    Http1RequestHandler(LimitedHttpService httpService, HttpClientIdentity client, InputGate input) {
         this.input = input;
         this.httpService = httpService;
         this.client = client;

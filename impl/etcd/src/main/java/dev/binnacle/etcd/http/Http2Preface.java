@@ -4,7 +4,8 @@ import io.netty.buffer.ByteBuf;
 
 /** The first bytes of an HTTP/2 connection: a fixed text, the settings of the client, and perhaps a request. */
 final class Http2Preface {
-    private static final int TEXT_BYTES = 24;
+    static final int TEXT_BYTES = 24;
+
     private static final int FRAME_HEADER_BYTES = 9;
     private static final int FRAME_TYPE_OFFSET = 3;
     private static final int HEADERS = 1;

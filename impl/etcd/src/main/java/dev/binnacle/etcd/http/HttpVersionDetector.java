@@ -159,6 +159,7 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
         pipeline.addAfter(context.name(), null, new PingAckDelay());
         pipeline.addAfter(context.name(), null, new SignsOfLife(grpcListener));
         pipeline.addAfter(context.name(), null, new SocketQueue());
+        pipeline.addAfter(context.name(), null, InputGate.forHttp2());
         grpcHandler.handleProtocolNegotiationCompleted(attributes, null);
         pipeline.remove(this);
     }
@@ -184,7 +185,7 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
     private void startHttp1(ChannelHandlerContext context) {
         context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         ChannelPipeline pipeline = context.pipeline();
-        Http1InputGate input = new Http1InputGate();
+        InputGate input = InputGate.forHttp1();
         pipeline.addAfter(
                 context.name(), null, new Http1RequestHandler(httpService, HttpClientIdentity.of(pipeline), input));
         pipeline.addAfter(context.name(), null, new HttpObjectAggregator(httpService.bodyBytesMax()));

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A connection whose first request has no response yet. */
 class Http1RequestHandlerTest {
     private final List<HttpExchange> exchanges = new ArrayList<>();
-    private final Http1InputGate input = new Http1InputGate();
+    private final InputGate input = InputGate.forHttp1();
     private final EmbeddedChannel connection = new EmbeddedChannel(
             input,
             new HttpRequestDecoder(),
@@ -35,6 +35,7 @@ class Http1RequestHandlerTest {
 
     @BeforeEach
     void sendRequest() {
+        connection.freezeTime();
         send("GET / HTTP/1.1\r\n\r\n");
     }
 
