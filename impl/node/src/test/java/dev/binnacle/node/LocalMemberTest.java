@@ -7,20 +7,27 @@ import dev.binnacle.node.fake.FakeEnvironment;
 import dev.binnacle.replication.fake.Members;
 import dev.binnacle.replication.fake.Outcome;
 import dev.binnacle.replication.feature.MemberCondition;
+import dev.binnacle.replication.feature.WaitHistory;
 import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.statemachine.request.RequestWaits;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;
+import dev.binnacle.store.auth.Login;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
+import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.mvcc.View;
+import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.store.storage.StorageBackend.Size;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
@@ -147,5 +154,55 @@ class LocalMemberTest {
         assertThat(node.<Boolean>call(callback -> member.moveLeader(2, callback))
                         .failure())
                 .isEqualTo(RequestFailure.NOT_LEADER);
+    }
+
+    @Test
+    void the_waits_of_a_request_are_those_since_it_began() {
+        WaitHistory waits = node.context.condition().waits();
+        WaitHistory.Progress idle = new WaitHistory.Progress(0, 0, 0, 0, false);
+        waits.onTick(node.clock.nowNs(), 0, idle);
+        node.clock.skipMs(500);
+        waits.onTick(node.clock.nowNs(), TimeUnit.MILLISECONDS.toNanos(300), idle);
+        node.clock.skipMs(100);
+
+        assertThat(member.waitsDuring(TimeUnit.MILLISECONDS.toNanos(100))).isEqualTo(RequestWaits.NONE);
+        assertThat(member.waitsDuring(TimeUnit.MILLISECONDS.toNanos(250))).isEqualTo(new RequestWaits(0, 0, 0, 150));
+        assertThat(member.waitsDuring(TimeUnit.MILLISECONDS.toNanos(600))).isEqualTo(new RequestWaits(0, 0, 0, 300));
+    }
+
+    @Test
+    void a_listener_hears_when_a_hanging_disk_begins_and_ceases_to_send_clients_away() {
+        List<Boolean> heard = new ArrayList<>();
+        member.onDiskHang(heard::add);
+
+        List.of(true, true, false).forEach(node.context.condition()::setSendingClientsAway);
+
+        assertThat(heard).containsExactly(true, false);
+    }
+
+    @Test
+    void a_listener_gets_the_roles_from_before_a_snapshot_and_those_in_it() {
+        List<String> roles = new ArrayList<>();
+        member.onAuthSnapshot((before, after) ->
+                List.of(before, after).forEach(rules -> rules.roles().forEach(role -> roles.add(role.name()))));
+        node.apply(new AuthCommand.AddRole("old"));
+        MemoryBackend snapshot = new MemoryBackend();
+        KeySpace.open(snapshot, StoreConfig.DEFAULT).apply(50, 1, new AuthCommand.AddRole("new"));
+
+        node.install(snapshot);
+
+        assertThat(roles).containsExactly("old", "new");
+    }
+
+    @Test
+    void a_change_of_roles_with_a_login_goes_to_the_leader_and_not_into_the_log() {
+        node.follow(2);
+        byte[] change = CommandCodec.encode(new AuthCommand.AddRole("reader"));
+
+        node.<StoreResponse>call(
+                callback -> member.authReplicator(new Login("root", "")).replicate(change, callback));
+
+        assertThat(node.transport.takeRequest().receiver()).isEqualTo(2L);
+        assertThat(node.takeCommands()).isEmpty();
     }
 }

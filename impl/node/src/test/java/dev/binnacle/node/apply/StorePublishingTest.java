@@ -9,6 +9,8 @@ import dev.binnacle.replication.consensus.ReadRequest;
 import dev.binnacle.replication.fake.Outcome;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.statemachine.storage.AppliedState;
+import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
@@ -67,11 +69,12 @@ class StorePublishingTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"-1000, 1", "1000, 2"})
+    @CsvSource({"0, 1", "1, 2"})
     void responses_of_more_than_a_mebibyte_are_published_before_their_batch_ends(int excessBytes, int publishCount) {
         node.start();
         byte[] key = {1};
-        node.apply(new TxnOp.Put(key, new byte[(1 << 20) + excessBytes], 0, false, false, false));
+        int emptyBytes = (int) Result.sizeBytes(new MvccKeyValue(key, 2, 2, 1, new byte[0], 0));
+        node.apply(new TxnOp.Put(key, new byte[(1 << 20) - emptyBytes + excessBytes], 0, false, false, false));
         seen.clear();
 
         for (Command command : List.of(new TxnOp.Put(key, key, 0, true, false, false), BareNode.putOf("other"))) {

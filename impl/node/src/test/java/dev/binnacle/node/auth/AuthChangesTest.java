@@ -119,4 +119,85 @@ class AuthChangesTest {
 
         assertThat(change.value().result()).isEqualTo(ENDED);
     }
+
+    @Test
+    void a_thousand_changes_wait_behind_the_one_that_is_judged_and_the_next_is_refused() {
+        var accepted = Stream.generate(() -> send(newPassword(1))).limit(1_001).toList();
+
+        var refused = send(newPassword(1));
+
+        assertThat(accepted).allMatch(Outcome::isPending);
+        assertThat(refused.failure()).isEqualTo(RequestFailure.TOO_MANY_REQUESTS);
+    }
+
+    @Test
+    void a_change_that_waits_too_long_for_its_turn_times_out_and_is_never_proposed() {
+        send(new AuthCommand.AddRole("first"));
+        var waiting = send(new AuthCommand.AddRole("second"));
+
+        node.clock.advanceMs(BareNode.REQUEST_TIMEOUT_MS + 500);
+        serve();
+
+        assertThat(waiting.failure()).isEqualTo(RequestFailure.TIMEOUT);
+        assertThat(node.view().authState().role("second")).isNull();
+    }
+
+    @Test
+    void a_change_is_proposed_only_for_the_term_in_which_it_was_judged() {
+        send(newPassword(1));
+
+        node.serveReads();
+
+        assertThat(node.inbox.proposalTerms)
+                .containsExactly(node.context.state().leadership().term());
+    }
+
+    @Test
+    void a_proposed_change_is_lost_with_the_first_entry_of_a_later_term() {
+        var change = send(newPassword(1));
+        node.serveReads();
+        node.applyEmptyEntries(1);
+        node.follow(2);
+        assertThat(change.isPending()).isTrue();
+
+        node.applyEmptyEntries(1);
+
+        assertThat(change.failure()).isEqualTo(RequestFailure.TIMEOUT_LEADER_LOST);
+    }
+
+    @Test
+    void an_equal_change_from_a_later_term_does_not_answer_the_proposed_one() {
+        AuthCommand addRole = new AuthCommand.AddRole("other");
+        var change = send(addRole);
+        node.serveReads();
+        node.follow(2);
+
+        node.apply(node.view().authState().asRoot(addRole));
+
+        assertThat(change.failure()).isEqualTo(RequestFailure.TIMEOUT_LEADER_LOST);
+    }
+
+    @Test
+    void a_change_that_cannot_be_judged_fails_and_leaves_its_turn_to_the_next() {
+        var first = send(new AuthCommand.AddRole("first"));
+        var second = send(new AuthCommand.AddRole("second"));
+
+        node.failReads(RequestFailure.TIMEOUT);
+        serve();
+
+        assertThat(first.failure()).isEqualTo(RequestFailure.TIMEOUT);
+        assertThat(second.value().result()).isEqualTo(new Result.Done());
+        assertThat(node.view().authState().role("first")).isNull();
+    }
+
+    @Test
+    void a_follower_that_cannot_confirm_a_change_tells_that_it_may_have_taken_effect() {
+        node.follow(2);
+        var change = send(newPassword(1));
+
+        node.transport.takeRequest().answer(AuthChanges.CHANGE, new StoreResponse(1, new Result.Done()));
+        node.failReads(RequestFailure.LEADER_CHANGED);
+
+        assertThat(change.failure()).isEqualTo(RequestFailure.TIMEOUT_WAIT_APPLIED);
+    }
 }

@@ -125,4 +125,16 @@ class CompactionAndWatchesTest implements WatchSink {
 
         assertThat(received).containsExactly(new WatchResponse.Created(0, 7), new WatchResponse.Canceled(0, 0, 9));
     }
+
+    @ParameterizedTest
+    @CsvSource({"29998, false", "29999, true"})
+    void the_wait_ends_after_exactly_thirty_seconds(long delayMs, boolean isCanceled) {
+        beginWaitWithRoom(5);
+
+        readAfterMs(delayMs);
+
+        assertThat(received)
+                .singleElement()
+                .isInstanceOf(isCanceled ? WatchResponse.Canceled.class : WatchResponse.Events.class);
+    }
 }

@@ -3,16 +3,27 @@ package dev.binnacle.node.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.node.BareNode;
+import dev.binnacle.node.fake.FakeEnvironment;
+import dev.binnacle.raft.Entry;
+import dev.binnacle.raft.EntryKind;
+import dev.binnacle.raft.Output;
 import dev.binnacle.raft.RaftStatus;
+import dev.binnacle.replication.fake.FakeTransport;
 import dev.binnacle.replication.fake.LogLines;
+import dev.binnacle.replication.fake.Members;
+import dev.binnacle.replication.feature.WaitHistory;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.transport.ConnectionFailure;
 import dev.binnacle.transport.ConnectionFailure.Kind;
 import dev.binnacle.transport.PeerStats;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConditionMonitorTest {
     private static final long SECOND_NS = 1_000_000_000;
@@ -22,6 +33,7 @@ class ConditionMonitorTest {
 
     private final BareNode node = new BareNode();
     private final ConditionMonitor monitor = new ConditionMonitor(node.context);
+    private long writtenCount;
 
     private void sample(int count) {
         for (int i = 0; i < count; i++) {
@@ -183,5 +195,190 @@ class ConditionMonitorTest {
 
         assertThat(LinkHistory.first(refused, 0).isRefused()).isTrue();
         assertThat(LinkHistory.first(unreachable, 0).isRefused()).isFalse();
+    }
+
+    @Test
+    void a_condition_of_a_peer_ends_when_the_peer_leaves_the_cluster() {
+        leadWith(0xab);
+        node.transport.disconnect(0xab);
+        sample(4);
+        assertThat(log.take()).singleElement().asString().startsWith("WARN no connection to member ab");
+
+        // The fake transport forgets no peer, so one without peers takes its place.
+        node.replica.peers().start(new FakeTransport(node.clock));
+        sample(2);
+
+        assertThat(log.take()).containsExactly("INFO member ab has left the cluster");
+    }
+
+    @Test
+    void a_store_is_slow_while_it_lacks_entries_that_were_committed_five_seconds_ago() {
+        leadWith(2);
+        node.context.state().advanceCommitIndex(3);
+        sample(5);
+        assertThat(log.take()).isEmpty();
+
+        sample(1);
+        node.applyEmptyEntries(3);
+        sample(1);
+
+        assertThat(log.take())
+                .satisfiesExactly(
+                        line -> assertThat(line)
+                                .startsWith("WARN the store is slow")
+                                .contains("entries that were committed 5.0 s ago"),
+                        line -> assertThat(line).isEqualTo("INFO the store has caught up"));
+    }
+
+    @Test
+    void a_member_without_a_leader_tells_how_many_voters_it_reaches() {
+        node.start();
+        node.addMembers(Members.voters(1, 2, 3, 4, 5));
+        node.setProgress(1, 0, Map.of());
+        node.transport.connect(2, 9);
+
+        sample(6);
+
+        assertThat(log.take()).singleElement().asString().contains("It reaches 2 of 5 voters");
+    }
+
+    /** Each second ends with a pause of this length, and then with a sample. */
+    private void sampleWithPauses(int count, long pauseMs) {
+        WaitHistory waits = node.context.condition().waits();
+        WaitHistory.Progress idle = new WaitHistory.Progress(0, 0, 0, 0, false);
+        for (int i = 0; i < count; i++) {
+            waits.onTick(node.clock.nowNs(), 0, idle);
+            node.clock.advanceMs(1_000);
+            waits.onTick(node.clock.nowNs(), TimeUnit.MILLISECONDS.toNanos(pauseMs), idle);
+            monitor.sample();
+        }
+    }
+
+    @Test
+    void short_pauses_are_logged_from_a_quarter_of_the_time() {
+        leadWith(2);
+        sampleWithPauses(9, 249);
+        assertThat(log.take()).isEmpty();
+
+        sampleWithPauses(5, 250);
+
+        assertThat(log.take())
+                .singleElement()
+                .asString()
+                .startsWith("WARN this member pauses: it did not run for 1.3 s of the last 5.0 s");
+    }
+
+    @Test
+    void one_pause_of_a_second_is_logged_and_ends_five_seconds_later() {
+        leadWith(2);
+        sample(6);
+        sampleWithPauses(1, 999);
+        sample(5);
+        assertThat(log.take()).isEmpty();
+
+        sampleWithPauses(1, 1_000);
+        sample(4);
+        assertThat(log.take()).singleElement().asString().startsWith("WARN this member pauses");
+        sample(1);
+
+        assertThat(log.take()).containsExactly("INFO this member runs without long pauses again");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"290, 0", "310, 1"})
+    void a_link_is_not_blamed_for_a_pause_of_this_member(long roundTripMs, int lineCount) {
+        leadWith(2);
+        node.transport.setStats(2, new PeerStats(60_000, 0, 0, 0, 0, TimeUnit.MILLISECONDS.toNanos(roundTripMs)));
+
+        sampleWithPauses(4, 100);
+
+        assertThat(log.take()).hasSize(lineCount).allMatch(line -> line.startsWith("WARN messages are slow"));
+    }
+
+    @Test
+    void a_pause_of_this_member_gives_a_lost_connection_more_time() {
+        leadWith(2);
+        node.transport.disconnect(2);
+        sampleWithPauses(4, 100);
+        assertThat(log.take()).isEmpty();
+
+        sampleWithPauses(1, 100);
+
+        assertThat(log.take()).singleElement().asString().startsWith("WARN no connection to member 2 for 4.0 s");
+    }
+
+    /** The disk does this in each call that writes. */
+    private void writeEntry(Runnable inCall) {
+        node.log.onWrite = inCall;
+        long index = ++writtenCount;
+        Entry entry = new Entry(index, 1, EntryKind.NOOP, new byte[0]);
+        node.replica.wal().persist(new Output.Persist(index, null, List.of(entry)));
+        node.clock.settle();
+    }
+
+    private void syncTwiceInMs(long durationMs) {
+        writeEntry(() -> node.clock.skipMs(durationMs));
+        writeEntry(() -> node.clock.skipMs(durationMs));
+    }
+
+    @Test
+    void a_disk_is_slow_while_its_usual_sync_takes_100_ms() {
+        leadWith(2);
+        syncTwiceInMs(99);
+        sample(1);
+        assertThat(log.take()).isEmpty();
+
+        syncTwiceInMs(100);
+        sample(1);
+        assertThat(log.take())
+                .singleElement()
+                .asString()
+                .startsWith("WARN the disk is slow: a sync of the log takes 100 ms");
+        syncTwiceInMs(1);
+        sample(1);
+
+        assertThat(log.take()).containsExactly("INFO the disk no longer delays the log");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 999, 0", "0, 1000, 1", "200, 1100, 0"})
+    void a_disk_is_slow_once_a_call_has_waited_a_second_longer_than_a_pause(long pauseMs, long waitMs, int lineCount) {
+        leadWith(2);
+        sample(1);
+        sampleWithPauses(1, pauseMs);
+
+        writeEntry(() -> {
+            node.clock.skipMs(waitMs);
+            monitor.sample();
+        });
+
+        assertThat(log.take())
+                .hasSize(lineCount)
+                .allMatch(line -> line.startsWith("WARN the disk is slow: a sync of the log takes 1.0 s"));
+    }
+
+    @Test
+    void a_disk_is_not_blamed_for_syncs_that_a_pause_explains() {
+        leadWith(2);
+        sample(1);
+        syncTwiceInMs(250);
+
+        sampleWithPauses(1, 200);
+
+        assertThat(log.take()).isEmpty();
+    }
+
+    @Test
+    void a_member_that_heals_warns_against_stopping_another() {
+        BareNode healing = new BareNode(new FakeEnvironment(), 1);
+        healing.start();
+
+        new ConditionMonitor(healing.context).sample();
+
+        assertThat(log.take())
+                .singleElement()
+                .asString()
+                .startsWith("WARN this member is healing")
+                .endsWith("Stop no other member meanwhile");
     }
 }

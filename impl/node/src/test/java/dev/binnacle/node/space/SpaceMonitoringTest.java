@@ -7,13 +7,17 @@ import dev.binnacle.replication.fake.FakeTransport.SentRequest;
 import dev.binnacle.replication.fake.LogLines;
 import dev.binnacle.replication.fake.Members;
 import dev.binnacle.replication.storage.DiskSpace;
+import dev.binnacle.statemachine.file.FreeSpace;
 import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.storage.StorageBackend.Size;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -216,5 +220,75 @@ class SpaceMonitoringTest {
         requests.get(1).refuse(RequestFailure.TIMEOUT);
 
         assertThat(gauges.othersHaveDiskSpace()).isTrue();
+    }
+
+    /** The values of a gauge by their limit. */
+    private static Map<String, Long> scrape(BareNode member, String name) {
+        return member.context.registry().scrape(name::equals).stream()
+                .flatMap(metric -> ((GaugeSnapshot) metric).getDataPoints().stream())
+                .collect(Collectors.toMap(point -> point.getLabels().getValue(0), point -> (long) point.getValue()));
+    }
+
+    @Test
+    void the_metrics_tell_what_is_left_until_each_limit() {
+        setFree(700 * MIB);
+        node.start();
+        node.put(1);
+        use(3_000);
+
+        long heapBytes = node.context.limits().indexSizeBytesMax() - node.view().heapBytes();
+        assertThat(scrape(node, "binnacle_space_left_bytes"))
+                .isEqualTo(Map.of("disk", 600 * MIB, "heap", heapBytes, "quota", 7_000L));
+    }
+
+    @Test
+    void no_space_left_is_reported_for_a_disk_without_a_size() {
+        setFree(FreeSpace.UNKNOWN.bytes());
+
+        node.start();
+
+        assertThat(scrape(node, "binnacle_space_left_bytes")).containsOnlyKeys("heap", "quota");
+    }
+
+    @Test
+    void no_space_left_is_reported_for_a_quota_that_is_turned_off() {
+        BareNode unlimited = new BareNode("quota-backend-bytes=-1");
+        SpaceLimits.register(unlimited.context, unlimited.environment.files);
+
+        unlimited.start();
+
+        assertThat(scrape(unlimited, "binnacle_space_left_bytes")).containsOnlyKeys("disk", "heap");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, 7999, 0, 0", "199, 7999, 1, 0", "200, 8000, 0, 1", "0, 10000, 1, 1"})
+    void space_is_short_from_where_a_limit_is_near_and_a_metric_names_that_limit(
+            long freeMib, long usedBytes, long isDiskLow, long isQuotaLow) {
+        setFree(freeMib * MIB);
+        node.database.statedSize = new Size(0, usedBytes);
+
+        node.start();
+
+        assertThat(limits.isShort()).isEqualTo(isDiskLow + isQuotaLow > 0);
+        assertThat(scrape(node, "binnacle_space_low"))
+                .isEqualTo(Map.of("disk", isDiskLow, "heap", 0L, "quota", isQuotaLow));
+    }
+
+    @Test
+    void the_end_of_the_alarm_of_a_former_member_is_proposed_until_it_is_applied_and_then_logged_once() {
+        Command end = new Command.AlarmChange(false, new Alarm(0xab, Alarm.Kind.NOSPACE));
+        node.start();
+        node.apply(new Command.AlarmChange(true, new Alarm(0xab, Alarm.Kind.NOSPACE)));
+        node.apply(new Command.ChangeMembers(new MemberCommand.PublishMember(1, "m", List.of())));
+        node.clock.advanceMs(2_000);
+        assertThat(node.takeCommands()).containsExactly(end, end);
+
+        node.apply(end);
+        node.clock.advanceMs(2_000);
+
+        assertThat(node.takeCommands()).isEmpty();
+        assertThat(log.take())
+                .containsExactly(
+                        "INFO the alarm NOSPACE of member ab has ended, because this cluster has no such member");
     }
 }
