@@ -563,7 +563,8 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
-            <argLine>${jvm.args} ${jvm.args.newer} ${jvm.args.compiler} ${jvm.args.pages} -XX:+UseSerialGC -XX:MetaspaceSize=256m ${jvm.args.module}</argLine>
+            <!-- Some tests measure the heap, so a collection must leave no dead objects in it. -->
+            <argLine>${jvm.args} ${jvm.args.newer} ${jvm.args.compiler} ${jvm.args.pages} -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:MetaspaceSize=256m ${jvm.args.module}</argLine>
             <includes>
               <include>**/*Test.java</include>
               <include>**/*Properties.java</include>

@@ -41,6 +41,7 @@ public final class WorkerProcess implements CheckExecutor, AutoCloseable {
                 "-javaagent:" + writeAgent(folder.resolve("agent.jar")),
                 "-Djava.io.tmpdir=" + temporary,
                 "-XX:+UseSerialGC",
+                "-XX:MarkSweepDeadRatio=0", // some tests measure the heap after a collection
                 "-XX:+ExitOnOutOfMemoryError"));
         command.addAll(options);
         command.add(MutantWorker.class.getName());
