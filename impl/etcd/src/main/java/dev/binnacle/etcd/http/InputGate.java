@@ -135,19 +135,18 @@ final class InputGate extends ChannelDuplexHandler {
         }
     }
 
-    /** Nobody waits for the responses any more. */
+    /** A client may send writes and go. No turn follows, so they pass now. Its reads end at once. */
     @Override
     public void channelInactive(ChannelHandlerContext own) {
-        dropHeld();
+        ClientConnections.of(own.channel()).markClosed();
+        while (!isClosed && !held.isEmpty()) {
+            own.fireChannelRead(nextSlice());
+        }
         own.fireChannelInactive();
     }
 
     @Override
     public void handlerRemoved(ChannelHandlerContext own) {
-        dropHeld();
-    }
-
-    private void dropHeld() {
         held.forEach(ByteBuf::release);
         held.clear();
     }

@@ -8,6 +8,16 @@ public final class ClientConnection {
 
     private final UsualRequest usualCall = new UsualRequest();
     private final UsualRequest usualWatch = new UsualRequest();
+    private volatile boolean isClosed;
+
+    /** All calls of this connection are abandoned from now on, including those that have yet to begin. */
+    public void markClosed() {
+        isClosed = true;
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
 
     public UsualRequest usualCall() {
         return usualCall;

@@ -155,8 +155,8 @@ public final class Reservation {
         }
     }
 
-    /** Whether the call has ended, so that work for it can be dropped. */
+    /** Whether the call or its connection has ended, so that work for it can be dropped. */
     public boolean isAbandoned() {
-        return isClosed || (whole != null && whole.isClosed);
+        return isClosed || (whole != null && whole.isClosed) || connection.isClosed();
     }
 }

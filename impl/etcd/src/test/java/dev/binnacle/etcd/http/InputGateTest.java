@@ -2,6 +2,9 @@ package dev.binnacle.etcd.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.etcd.fixture.TestServer;
+import dev.binnacle.etcd.memory.Reservation;
+import dev.binnacle.etcd.memory.Share;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
@@ -35,7 +38,9 @@ class InputGateTest {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             ByteBuf slice = (ByteBuf) message;
-            events.add(String.valueOf(slice.getByte(slice.readerIndex())));
+            Reservation call =
+                    TestServer.ampleMemory().of(Share.RESPONSES).newReservation(ClientConnections.of(connection));
+            events.add(slice.getByte(slice.readerIndex()) + (call.isAbandoned() ? " abandoned" : ""));
             slice.release();
             connection.advanceTimeBy(InputGate.TURN_NS / 2, TimeUnit.NANOSECONDS);
         }
@@ -147,14 +152,24 @@ class InputGateTest {
     }
 
     @Test
-    void the_bytes_of_a_closed_connection_are_freed_and_not_decoded() {
-        ByteBuf bytes = deliver(1, 2, 3);
+    void the_requests_of_a_client_that_has_gone_pass_at_once() {
+        ByteBuf bytes = deliver(1, 2, 3, 4, 5);
         endSocketRead();
 
         connection.pipeline().fireChannelInactive();
-        connection.runScheduledPendingTasks();
 
-        assertThat(events).doesNotContain("3");
+        assertThat(events).containsExactly("1", "2", "flush", "3 abandoned", "4 abandoned", "5 abandoned");
+        assertThat(bytes.refCnt()).isZero();
+    }
+
+    @Test
+    void the_bytes_behind_a_closed_gate_are_freed_with_their_connection() {
+        gate.setClosed(true);
+        ByteBuf bytes = deliver(1, 2);
+
+        var unused = connection.close();
+
+        assertThat(events).isEmpty();
         assertThat(bytes.refCnt()).isZero();
     }
 }
