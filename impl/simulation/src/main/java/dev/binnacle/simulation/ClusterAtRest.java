@@ -79,6 +79,7 @@ record ClusterAtRest(SimulatedCluster cluster, SimulationContext context, Deadli
 
     /** IdleIsQuiet: without requests and faults there is no election, and no member is busy. */
     private void checkIdleness() {
+        deadlines.await("the leader has left the cluster, and no member takes over", this::isLedByMember);
         List<Long> terms = terms();
         long eventCount = context.events().scheduledCount();
         deadlines.pass(IDLE_MS);
@@ -89,6 +90,12 @@ record ClusterAtRest(SimulatedCluster cluster, SimulationContext context, Deadli
         if (perSecond > IDLE_EVENTS_PER_SECOND_MAX) {
             throw new InvariantViolation("IdleIsQuiet", "an idle member has " + perSecond + " events a second");
         }
+    }
+
+    private boolean isLedByMember() {
+        return cluster.leader()
+                .filter(leader -> cluster.current().anyMatch(leader::equals))
+                .isPresent();
     }
 
     private List<Long> terms() {
