@@ -52,7 +52,7 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- Fixed, so that the same sources make the same bytes. -->
     <project.build.outputTimestamp>2026-11-24T00:00:00Z</project.build.outputTimestamp>
@@ -61,21 +61,19 @@
     <accp.version>2.5.0</accp.version>
     <!-- The native library in the jar is for one processor; see the profile arm64. -->
     <accp.classifier>linux-x86_64</accp.classifier>
-    <agrona.version>2.6.1</agrona.version>
-    <!-- Later releases need JDK 22. -->
-    <aircompressor.version>2.0.3</aircompressor.version>
+    <agrona.version>2.7.2</agrona.version>
+    <aircompressor.version>3.18</aircompressor.version>
     <asm.version>9.11.1</asm.version>
-    <!-- The modules sso, ssooidc and signin of later releases could not be resolved. -->
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <jose4j.version>0.9.7</jose4j.version>
     <fressian.version>0.6.8</fressian.version>
-    <!-- Later BOMs name artifacts that were never published. -->
+    <!-- Later BOMs name releases of chronicle-wire that Maven Central does not have. -->
     <chronicle-bom.version>2026.18</chronicle-bom.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <grpc.version>1.86.0</grpc.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.23.1</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jspecify.version>1.0.1</jspecify.version>
     <logback.version>1.6.10</logback.version>
     <netty.version>4.2.22.Final</netty.version>
@@ -93,30 +91,27 @@
     <!-- Later releases are not on Maven Central as a webjar. -->
     <uplot.version>1.6.30</uplot.version>
     <xz.version>1.13</xz.version>
-    <z3.version>4.14.1</z3.version>
+    <z3.version>5.3.3</z3.version>
     <zstd-jni.version>1.6.0-3</zstd-jni.version>
 
     <!-- Tests and checks. -->
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <!-- The last release whose class files JDK 17 reads. -->
-    <errorprone.version>2.42.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <!-- Stays below 1.10 (the enforcer sees to it): its terms of use changed there. -->
     <jqwik.version>1.9.3</jqwik.version>
-    <junit.version>5.14.4</junit.version>
+    <!-- jqwik 1.9.3 is an engine for the platform of JUnit 5. -->
+    <junit.version>5.14.5</junit.version>
     <kubernetes-client.version>27.0.1</kubernetes-client.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
-    <pitest.version>1.30.2</pitest.version>
+    <pitest.version>1.31.0</pitest.version>
 
     <!-- By default, only the quick tests run. -->
     <excludedGroups>full,processes,exhaustive</excludedGroups>
     <binnacle.size>small</binnacle.size>
     <root.dir>${maven.multiModuleProjectDirectory}</root.dir>
-    <!-- Lint names that only newer compilers know; set by the profile at the end. -->
-    <lint.newer/>
     <jvm.args>"@${root.dir}/.mvn/member.args"</jvm.args>
-    <jvm.args.newer/>
     <!-- Most tests end before the optimizing compiler has saved the time that it takes. -->
     <jvm.args.compiler>-XX:TieredStopAtLevel=1</jvm.args.compiler>
     <!-- In a virtual machine, the first use of small pages is slow. Only Linux knows this option. -->
@@ -334,7 +329,7 @@
       </dependency>
       <dependency>
         <groupId>io.airlift</groupId>
-        <artifactId>aircompressor</artifactId>
+        <artifactId>aircompressor-v3</artifactId>
         <version>${aircompressor.version}</version>
       </dependency>
       <dependency>
@@ -393,7 +388,7 @@
         <version>${snakeyaml.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
         <version>${jackson.version}</version>
       </dependency>
@@ -452,7 +447,7 @@
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
-        <version>2.20.0</version>
+        <version>2.22.0</version>
       </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>
@@ -462,7 +457,7 @@
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>2.50.0</version>
+        <version>${errorprone.version}</version>
       </dependency>
 
       <!-- Tests. -->
@@ -551,9 +546,8 @@
             <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
-              <!-- Disabled: processing (no annotation processor runs), serial (no class is serialized),
-                   options (newer compilers warn about release 17). -->
-              <arg>-Xlint:all,-processing,-serial,-options${lint.newer}</arg>
+              <!-- Disabled: processing (no annotation processor runs), serial (no class is serialized). -->
+              <arg>-Xlint:all,-processing,-serial</arg>
               <arg>-Werror</arg>
             </compilerArgs>
           </configuration>
@@ -561,10 +555,10 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- Some tests measure the heap, so a collection must leave no dead objects in it. -->
-            <argLine>${jvm.args} ${jvm.args.newer} ${jvm.args.compiler} ${jvm.args.pages} -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:MetaspaceSize=256m ${jvm.args.module}</argLine>
+            <argLine>${jvm.args} ${jvm.args.compiler} ${jvm.args.pages} -XX:+UseSerialGC -XX:MarkSweepDeadRatio=0 -XX:MetaspaceSize=256m ${jvm.args.module}</argLine>
             <includes>
               <include>**/*Test.java</include>
               <include>**/*Properties.java</include>
@@ -596,12 +590,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -621,12 +615,12 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <lineEndings>UNIX</lineEndings>
             <java>
@@ -639,22 +633,22 @@
         <plugin>
           <groupId>org.cyclonedx</groupId>
           <artifactId>cyclonedx-maven-plugin</artifactId>
-          <version>2.9.1</version>
+          <version>2.9.3</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.9.1</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>versions-maven-plugin</artifactId>
-          <version>2.18.0</version>
+          <version>2.26.1</version>
         </plugin>
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>5.1.12</version>
+          <version>5.1.14</version>
           <configuration>
             <!-- The plugin copies the sources only when they have changed, so a jar would depend on earlier builds. -->
             <embedSourcesInClassOutputs>false</embedSourcesInClassOutputs>
@@ -677,12 +671,12 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.9.0,4)</version>
+                  <version>[3.10.0,4)</version>
                   <message>Build with ./mvnw, which brings the right Maven.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>Binnacle is built with JDK 17 or later: point JAVA_HOME at one.</message>
+                  <version>[25,)</version>
+                  <message>Binnacle is built with JDK 25 or later: point JAVA_HOME at one.</message>
                 </requireJavaVersion>
                 <requirePluginVersions>
                   <message>Pin this plugin in the pluginManagement of the root pom.xml.</message>
@@ -925,7 +919,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <configuration>
               <outputDirectory>${project.build.directory}/release</outputDirectory>
             </configuration>
@@ -961,16 +955,6 @@
       </build>
     </profile>
     <profile>
-      <id>jdk-21-lint</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <!-- The same code must pass on every JDK, so lints younger than the baseline are off. -->
-        <lint.newer>,-this-escape</lint.newer>
-      </properties>
-    </profile>
-    <profile>
       <id>arm64</id>
       <activation>
         <os>
@@ -979,15 +963,6 @@
       </activation>
       <properties>
         <accp.classifier>linux-aarch_64</accp.classifier>
-      </properties>
-    </profile>
-    <profile>
-      <id>jdk-23-run</id>
-      <activation>
-        <jdk>[23,)</jdk>
-      </activation>
-      <properties>
-        <jvm.args.newer>"@${root.dir}/.mvn/member-jdk23.args"</jvm.args.newer>
       </properties>
     </profile>
   </profiles>

@@ -35,7 +35,7 @@
     <!-- Zstandard in Java: a member unpacks no second native library. -->
     <dependency>
       <groupId>io.airlift</groupId>
-      <artifactId>aircompressor</artifactId>
+      <artifactId>aircompressor-v3</artifactId>
     </dependency>
     <dependency>
       <groupId>software.amazon.awssdk</groupId>

@@ -46,9 +46,6 @@ public record BinnacleBuild(Path root, Path jar, String version) {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + root.resolve(isArchive(root) ? "lib/java.args" : ".mvn/member.args"));
-        if (java >= 23) {
-            command.add("@" + root.resolve(isArchive(root) ? "lib/java-23.args" : ".mvn/member-jdk23.args"));
-        }
         Path cdsArguments = jar.resolveSibling("java-" + java + ".args");
         if (Files.exists(cdsArguments)) {
             command.add("@" + cdsArguments);

@@ -39,6 +39,7 @@ final class NativeLibrary {
         }
     }
 
+    @SuppressWarnings("restricted") // the launchers enable native access
     private static boolean loadFromLibraryPath() {
         try {
             System.loadLibrary(Environment.getJniLibraryName("rocksdb"));

@@ -45,7 +45,6 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
             copy(module.resolve("src/main/package").resolve(script), root.resolve(script), false);
         }
         copy(repository.resolve(".mvn/member.args"), root.resolve("lib/java.args"), false);
-        copy(repository.resolve(".mvn/member-jdk23.args"), root.resolve("lib/java-23.args"), false);
         try (Stream<Path> jars = Files.list(module.resolve("target/lib"))) {
             for (Path jar : jars.filter(ApplicationFolder::isForLinux).toList()) {
                 Path packaged = root.resolve("lib").resolve(jar.getFileName());
@@ -121,8 +120,7 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
 
     /** Adds native libraries and a Java runtime, with an AOT cache if this machine can make one for it. */
     void addRuntime(TargetSystem system) throws IOException, InterruptedException {
-        JavaRuntime runtime = JavaRuntime.of(system);
-        runtime.link(root.resolve("runtime"));
+        JavaRuntime.of(system).link(root.resolve("runtime"));
         try (Stream<Path> files = Files.list(root.resolve("lib"))) {
             for (Path jar :
                     files.filter(file -> file.toString().endsWith(".jar")).toList()) {
@@ -139,7 +137,7 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
                 throw new IOException("no jar has the native library " + library);
             }
         }
-        if (system.isBuildMachine() && runtime.supportsAotCache()) {
+        if (system.isBuildMachine()) {
             setFileTimes();
             TrainingRun.createCache(this);
         }

@@ -7,8 +7,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -18,37 +16,27 @@ import java.util.stream.Stream;
  * @param linker the JDK whose {@code jlink} runs on this machine
  */
 record JavaRuntime(Path jdk, Path linker) {
-    /** From this release on, a JDK can store compiled methods and linked classes in a cache (JEP 514, 515). */
-    private static final int AOT_CACHE_RELEASE = 25;
     /** Where Debian and Red Hat install JDKs. */
     private static final String SYSTEM_JDKS = "usr/lib/jvm";
 
     private static final String MODULES = "java.base,java.compiler,java.instrument,java.logging,java.management,"
-            + "java.naming,java.security.jgss,java.sql,java.xml,jdk.crypto.ec,jdk.jfr,jdk.management,"
+            + "java.naming,java.security.jgss,java.sql,java.xml,jdk.jfr,jdk.management,"
             + "jdk.naming.dns,jdk.net,jdk.unsupported,jdk.zipfs";
 
-    /** For this machine: the JDK of the build, unless a newer one that supports AOT caches is installed. */
+    /** For another processor, {@code jlink} needs the modules of its own release. */
     static JavaRuntime of(TargetSystem system) throws IOException {
         Path own = Path.of(System.getProperty("java.home"));
-        int ownRelease = Runtime.version().feature();
         if (system.isBuildMachine()) {
-            Path jdk = ownRelease >= AOT_CACHE_RELEASE
-                    ? own
-                    : newestJdk(system, release -> release >= AOT_CACHE_RELEASE).orElse(own);
-            return new JavaRuntime(jdk, jdk);
+            return new JavaRuntime(own, own);
         }
-        Path jdk = newestJdk(system, release -> release == ownRelease)
-                .orElseThrow(() -> new IOException(system.root().resolve(SYSTEM_JDKS) + " has no JDK " + ownRelease
-                        + ", the release that runs this build"));
-        return new JavaRuntime(jdk, own);
-    }
-
-    private static Optional<Path> newestJdk(TargetSystem system, IntPredicate isSuitableRelease) throws IOException {
+        int ownRelease = Runtime.version().feature();
         Path folder = system.root().resolve(SYSTEM_JDKS);
         try (Stream<Path> jdks = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
-            return jdks.filter(jdk -> Files.isExecutable(jdk.resolve("bin/jlink")))
-                    .filter(jdk -> isSuitableRelease.test(release(jdk)))
-                    .max(Comparator.comparingInt(JavaRuntime::release).thenComparing(Comparator.naturalOrder()));
+            return jdks.filter(jdk -> Files.isDirectory(jdk.resolve("jmods")) && release(jdk) == ownRelease)
+                    .max(Comparator.naturalOrder())
+                    .map(jdk -> new JavaRuntime(jdk, own))
+                    .orElseThrow(() -> new IOException(
+                            folder + " has no JDK " + ownRelease + " with jmods; that release runs this build"));
         }
     }
 
@@ -63,10 +51,6 @@ record JavaRuntime(Path jdk, Path linker) {
         } catch (IOException e) {
             return 0;
         }
-    }
-
-    boolean supportsAotCache() {
-        return release(jdk) >= AOT_CACHE_RELEASE;
     }
 
     void link(Path runtime) throws IOException {

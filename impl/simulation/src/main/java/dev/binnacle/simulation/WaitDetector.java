@@ -34,8 +34,7 @@ final class WaitDetector {
         long eventStartNs = 0;
         int waitingCount = 0;
         while (!hasEnded(task)) {
-            @SuppressWarnings("deprecation") // its successor needs JDK 19
-            long cpuNs = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId());
+            long cpuNs = ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId());
             if (event == EventQueue.NO_EVENT || event != events.runningEvent()) {
                 event = events.runningEvent();
                 eventStartNs = cpuNs;

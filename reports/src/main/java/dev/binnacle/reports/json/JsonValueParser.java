@@ -1,19 +1,18 @@
 package dev.binnacle.reports.json;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonLocation;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Parses a JSON text into values with line numbers. Duplicate fields, whole numbers that do not fit 64 bits, and text
@@ -39,27 +38,25 @@ final class JsonValueParser {
 
     /** @param firstLine the line number of the start of the text in the file */
     static JsonValue parse(Path file, String text, int firstLine) throws MalformedFileException {
-        try (JsonParser parser = FACTORY.createParser(text)) {
+        try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
             return new JsonValueParser(file, parser, firstLine).parse();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e); // cannot occur for a text in memory
         }
     }
 
-    private JsonValue parse() throws IOException, MalformedFileException {
+    private JsonValue parse() throws MalformedFileException {
         try {
             return onlyValue();
-        } catch (JsonProcessingException e) {
-            JsonLocation location = e.getLocation() == null ? parser.currentLocation() : e.getLocation();
+        } catch (JacksonException e) {
+            TokenStreamLocation location = e.getLocation() == null ? parser.currentLocation() : e.getLocation();
             throw new MalformedFileException(file, line(location), e.getOriginalMessage());
         }
     }
 
-    private int line(JsonLocation location) {
+    private int line(TokenStreamLocation location) {
         return firstLine - 1 + location.getLineNr();
     }
 
-    private JsonValue onlyValue() throws IOException, MalformedFileException {
+    private JsonValue onlyValue() throws MalformedFileException {
         if (parser.nextToken() == null) {
             throw error("there is no value");
         }
@@ -70,12 +67,12 @@ final class JsonValueParser {
         return value;
     }
 
-    private JsonValue value() throws IOException, MalformedFileException {
+    private JsonValue value() throws MalformedFileException {
         int line = line(parser.currentTokenLocation());
         Object value = switch (parser.currentToken()) {
             case START_OBJECT -> object();
             case START_ARRAY -> list();
-            case VALUE_STRING -> parser.getText();
+            case VALUE_STRING -> parser.getString();
             case VALUE_NUMBER_INT -> wholeNumber();
             case VALUE_NUMBER_FLOAT -> decimal();
             case VALUE_TRUE -> true;
@@ -86,7 +83,7 @@ final class JsonValueParser {
         return new JsonValue(value, line);
     }
 
-    private Map<String, JsonValue> object() throws IOException, MalformedFileException {
+    private Map<String, JsonValue> object() throws MalformedFileException {
         Map<String, JsonValue> fields = new LinkedHashMap<>();
         while (parser.nextToken() != JsonToken.END_OBJECT) {
             String name = parser.currentName();
@@ -96,7 +93,7 @@ final class JsonValueParser {
         return fields;
     }
 
-    private List<JsonValue> list() throws IOException, MalformedFileException {
+    private List<JsonValue> list() throws MalformedFileException {
         List<JsonValue> values = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             values.add(value());
@@ -104,17 +101,17 @@ final class JsonValueParser {
         return values;
     }
 
-    private Long wholeNumber() throws IOException, MalformedFileException {
+    private Long wholeNumber() throws MalformedFileException {
         if (parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER) {
-            throw error(parser.getText() + " does not fit 64 bits");
+            throw error(parser.getString() + " does not fit 64 bits");
         }
         return parser.getLongValue();
     }
 
-    private Double decimal() throws IOException, MalformedFileException {
+    private Double decimal() throws MalformedFileException {
         double value = parser.getDoubleValue();
         if (Double.isInfinite(value)) {
-            throw error(parser.getText() + " is too large");
+            throw error(parser.getString() + " is too large");
         }
         return value;
     }

@@ -2,9 +2,9 @@ package dev.binnacle.backup.format;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.airlift.compress.MalformedInputException;
-import io.airlift.compress.zstd.ZstdCompressor;
-import io.airlift.compress.zstd.ZstdDecompressor;
+import io.airlift.compress.v3.MalformedInputException;
+import io.airlift.compress.v3.zstd.ZstdJavaCompressor;
+import io.airlift.compress.v3.zstd.ZstdJavaDecompressor;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -73,7 +73,7 @@ final class Envelope {
     private static byte[] seal(byte version, String name, ByteBuffer content, BackupKey key, byte[] salt) {
         byte[] nameBytes = name.getBytes(UTF_8);
         int headerBytes = FIXED_BYTES + nameBytes.length + salt.length;
-        ZstdCompressor compressor = new ZstdCompressor();
+        ZstdJavaCompressor compressor = new ZstdJavaCompressor();
         int payloadBytesMax = compressor.maxCompressedLength(content.remaining());
         byte[] file = new byte[headerBytes + payloadBytesMax + TAG_BYTES + Integer.BYTES];
         putHeader(file, version, nameBytes, content.remaining(), salt);
@@ -203,7 +203,7 @@ final class Envelope {
             throw new IllegalArgumentException("invalid size");
         }
         byte[] content = new byte[contentBytes];
-        if (new ZstdDecompressor().decompress(file, from, end - from, content, 0, contentBytes) != contentBytes) {
+        if (new ZstdJavaDecompressor().decompress(file, from, end - from, content, 0, contentBytes) != contentBytes) {
             throw new IllegalArgumentException("wrong size");
         }
         return ByteBuffer.wrap(content);

@@ -1,8 +1,5 @@
 package dev.binnacle.inspect.kubernetes;
 
-import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
-import com.fasterxml.jackson.dataformat.cbor.CBORParser;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
@@ -12,6 +9,11 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.dataformat.cbor.CBORFactory;
+import tools.jackson.dataformat.cbor.CBORParser;
 
 /** Decodes Kubernetes' CBOR (RFC 8949), in which texts are byte strings, and real bytes have a tag. */
 final class CborValue {
@@ -23,8 +25,10 @@ final class CborValue {
     private CborValue() {}
 
     static JsonElement decode(byte[] value) throws IOException {
-        try (CBORParser parser = new CBORFactory().createParser(value)) {
+        try (CBORParser parser = (CBORParser) new CBORFactory().createParser(ObjectReadContext.empty(), value)) {
             return decode(parser, parser.nextToken());
+        } catch (JacksonException e) {
+            throw new IOException(e.getOriginalMessage(), e);
         }
     }
 
@@ -35,7 +39,7 @@ final class CborValue {
         return switch (token) {
             case START_OBJECT -> {
                 JsonObject object = new JsonObject();
-                while (parser.nextToken() == JsonToken.FIELD_NAME) {
+                while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
                     object.add(parser.currentName(), decode(parser, parser.nextToken()));
                 }
                 yield object;
@@ -52,7 +56,7 @@ final class CborValue {
                         parser.getCurrentTags().contains(BASE64_TAG)
                                 ? Base64.getEncoder().encodeToString(parser.getBinaryValue())
                                 : new String(parser.getBinaryValue(), StandardCharsets.UTF_8));
-            case VALUE_STRING -> new JsonPrimitive(parser.getText());
+            case VALUE_STRING -> new JsonPrimitive(parser.getString());
             case VALUE_NUMBER_INT -> new JsonPrimitive(parser.getNumberValue());
             case VALUE_NUMBER_FLOAT -> new JsonPrimitive(parser.getDoubleValue());
             case VALUE_TRUE, VALUE_FALSE -> new JsonPrimitive(parser.getBooleanValue());

@@ -161,7 +161,7 @@ final class RealMembers implements AutoCloseable {
         long[] ids = Thread.getAllStackTraces().keySet().stream()
                 .filter(thread ->
                         !earlierThreads.contains(thread) && thread.getName().matches(namePattern))
-                .mapToLong(thread -> thread.getId())
+                .mapToLong(Thread::threadId)
                 .toArray();
         return () -> Arrays.stream(threads.getThreadAllocatedBytes(ids)).sum();
     }

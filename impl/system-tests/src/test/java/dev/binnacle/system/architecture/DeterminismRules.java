@@ -106,8 +106,10 @@ final class DeterminismRules {
         });
     }
 
-    /** Threads, and classes that are useful only with several threads. */
-    /** Concurrent collections are allowed: they start no threads, and readers on other threads may need them. */
+    /**
+     * Threads, and classes that are useful only with several threads. Concurrent collections are allowed: they start no
+     * threads, and readers on other threads may need them.
+     */
     static DescribedPredicate<JavaAccess<?>> usesThreads() {
         return access(
                 "uses threads",

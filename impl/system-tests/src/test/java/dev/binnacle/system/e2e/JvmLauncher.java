@@ -26,9 +26,6 @@ record JvmLauncher(List<String> jvmOptions) implements Launcher {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + OPTION_FILES.resolve("member.args"));
-        if (Runtime.version().feature() >= 23) {
-            command.add("@" + OPTION_FILES.resolve("member-jdk23.args"));
-        }
         command.addAll(List.of("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
         command.addAll(jvmOptions);
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), "dev.binnacle.cli.Main", "server"));

@@ -19,6 +19,7 @@ public class ServerProcess extends RunningServer {
     private final Process process;
 
     /** Starts the command with the flags, and without the {@code ETCD_} variables of this process. */
+    @SuppressWarnings("this-escape") // the reader uses no field of a subclass
     public ServerProcess(List<String> command, List<String> flags) {
         ProcessBuilder builder = ManagedProcess.builderOf(command);
         builder.command().addAll(flags);

@@ -114,11 +114,11 @@ class ChronicleQueueTest {
                 log.append(null, batches.get(i));
             }
 
-            long before = threads.getThreadAllocatedBytes(Thread.currentThread().getId());
+            long before = threads.getCurrentThreadAllocatedBytes();
             for (int i = warmUp; i < warmUp + measured; i++) {
                 log.append(null, batches.get(i));
             }
-            long bytes = threads.getThreadAllocatedBytes(Thread.currentThread().getId()) - before;
+            long bytes = threads.getCurrentThreadAllocatedBytes() - before;
 
             assertThat((double) bytes / measured)
                     .as("bytes allocated per append")

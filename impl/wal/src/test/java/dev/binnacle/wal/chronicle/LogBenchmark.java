@@ -101,6 +101,6 @@ final class LogBenchmark {
     }
 
     private static long allocatedBytes() {
-        return THREADS.getThreadAllocatedBytes(Thread.currentThread().getId());
+        return THREADS.getCurrentThreadAllocatedBytes();
     }
 }
