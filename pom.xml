@@ -881,6 +881,8 @@
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
                 <compilerArgs combine.children="append">
+                  <arg>-Xmaxwarns</arg>
+                  <arg>1000</arg>
                   <arg>-Xdoclint:all,-missing</arg>
                   <arg>-Xdoclint/package:dev.binnacle.*</arg>
                   <arg>-XDcompilePolicy=simple</arg>

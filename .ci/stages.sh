@@ -114,8 +114,8 @@ is_chosen() { # parts, of which one suffices
 
 install_tools() {
     stage 'install missing tools'
-    if ! javac -version 2>&1 | grep -E '^javac (1[7-9]|[2-9][0-9])' >/dev/null; then
-        install openjdk-17-jdk-headless
+    if ! javac -version 2>&1 | grep -E '^javac (2[5-9]|[3-9][0-9])' >/dev/null; then
+        install openjdk-25-jdk-headless
     fi
     has etcdctl || install etcd-client
     has ip || install iproute2
@@ -123,5 +123,5 @@ install_tools() {
     has curl || install curl
     has openssl || install openssl
     has shellcheck || install shellcheck
-    has go || { echo 'Go is needed to build etcd for the comparisons: install a current release'; exit 1; }
+    has go || { echo 'Go is needed to build etcd for the comparisons: install Go 1.27 or later'; exit 1; }
 }

@@ -13,8 +13,7 @@ updates:
     ignore:
       # pom.xml gives the reasons.
       - dependency-name: 'net.jqwik:*'
-      - dependency-name: 'com.google.errorprone:error_prone_core'
-      - dependency-name: 'io.airlift:aircompressor'
+      - dependency-name: 'org.junit*'
         update-types: ['version-update:semver-major']
 
   - package-ecosystem: github-actions

@@ -17,7 +17,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
-        with: { distribution: temurin, java-version: '17', cache: maven }
+        with: { distribution: temurin, java-version: '25', cache: maven }
       - uses: mamba-org/setup-micromamba@v2
       - run: micromamba create -y -q -p "$RUNNER_TEMP/scanner" -c conda-forge 'osv-scanner=2'
       - name: the list of parts of main

@@ -1,4 +1,4 @@
-# What a pull request must pass. `.ci/run` is the gate; the other jobs add JDK 25, the smoke campaign and speed.
+# What a pull request must pass. `.ci/run` is the gate; the other jobs add the smoke campaign and speed.
 name: gate
 
 on:
@@ -27,10 +27,10 @@ jobs:
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 17
+          java-version: '25'
           cache: maven
       - uses: actions/setup-go@v5
-        with: { go-version: stable, cache: false }
+        with: { go-version: '1.27', cache: false }
       - run: |
           set -o pipefail
           sudo -E env "PATH=$PATH" bash .ci/run ${{ matrix.part }} | tee run.log
@@ -41,27 +41,13 @@ jobs:
         if: failure()
         with: { name: 'test-reports-${{ matrix.part }}', path: '**/target/surefire-reports', if-no-files-found: ignore }
 
-  jdk-25:
-    runs-on: ubuntu-24.04
-    timeout-minutes: 40
-    steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
-        with: { distribution: temurin, java-version: '25', cache: maven }
-      - run: ./mvnw -B verify -Plint
-      - run: ./mvnw -B verify -Pfull
-      - run: ./mvnw -B verify -Pprocesses
-      - uses: actions/upload-artifact@v4
-        if: failure()
-        with: { name: test-reports-jdk-25, path: '**/target/surefire-reports', if-no-files-found: ignore }
-
   campaign:
     runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
-        with: { distribution: temurin, java-version: '17', cache: maven }
+        with: { distribution: temurin, java-version: '25', cache: maven }
       - name: short campaign
         # As root, for network namespaces and loop mounts where Docker is not used. pipefail keeps the campaign's exit code.
         run: |
@@ -87,7 +73,7 @@ jobs:
       - uses: actions/checkout@v4
         with: { path: head }
       - uses: actions/setup-java@v4
-        with: { distribution: temurin, java-version: '17', cache: maven }
+        with: { distribution: temurin, java-version: '25', cache: maven }
       - name: no slower than the base commit, which takes turns with it
         run: head/binnacle bench --quick --alone --previous base/binnacle --margin 0.2 --tail-margin 1 --out runs/head --summary "$GITHUB_STEP_SUMMARY"
       - uses: actions/upload-artifact@v4

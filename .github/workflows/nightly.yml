@@ -22,15 +22,9 @@ jobs:
       - uses: actions/checkout@v4
         with: { fetch-depth: 0 } # several parts need the commit of the previous release
       - uses: actions/setup-java@v4
-        with:
-          distribution: temurin
-          # The last one is the default.
-          java-version: |
-            25
-            17
-          cache: maven
+        with: { distribution: temurin, java-version: '25', cache: maven }
       - uses: actions/setup-go@v5
-        with: { go-version: stable, cache: false }
+        with: { go-version: '1.27', cache: false }
       - uses: mamba-org/setup-micromamba@v2
       - name: package sources for arm64, which Ubuntu keeps among its ports
         if: matrix.part == 'machines'
@@ -82,7 +76,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
-        with: { distribution: temurin, java-version: '17', cache: maven }
+        with: { distribution: temurin, java-version: '25', cache: maven }
       - name: seeds that no other shard and no other night has
         env:
           SHARD: ${{ matrix.shard }}

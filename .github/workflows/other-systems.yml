@@ -22,7 +22,7 @@ jobs:
     steps:
       - uses: actions/checkout@v4
       - uses: actions/setup-java@v4
-        with: { distribution: temurin, java-version: '17', cache: maven }
+        with: { distribution: temurin, java-version: '25', cache: maven }
       - run: ./mvnw -B install -DskipTests -pl impl/testing -am
       - run: ./mvnw -B verify -Pfull --fail-at-end -pl linearizability-checker,impl/testing
       - uses: actions/upload-artifact@v4

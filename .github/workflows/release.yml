@@ -22,7 +22,7 @@ jobs:
       - uses: actions/setup-java@v4
         with: { distribution: temurin, java-version: '25', cache: maven }
       - uses: actions/setup-go@v5
-        with: { go-version: stable, cache: false }
+        with: { go-version: '1.27', cache: false }
       - uses: azure/setup-helm@v4
       - uses: actions/download-artifact@v4
         if: env.RELEASE_OTHER_PROCESSOR != 'none'

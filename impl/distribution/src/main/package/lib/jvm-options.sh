@@ -84,7 +84,7 @@ find_given_collector() {
     done
 }
 
-# Sets jvm_options for the JDK of java_version. BINNACLE_JAVA_OPTS must follow them, so that it overrides them.
+# Sets jvm_options. BINNACLE_JAVA_OPTS must follow them, so that it overrides them.
 choose_jvm_options() { # arguments of the member
     # Half of the memory, or of the container's limit, is for the heap; the rest serves the database as page cache.
     # A member that has run out of memory ends, instead of running on without some of its threads.
@@ -94,10 +94,6 @@ choose_jvm_options() { # arguments of the member
     # Higher thresholds keep it from compiling what runs only at the start.
     jvm_options="$jvm_options -XX:MaxInlineLevel=7 -XX:InlineSmallCode=500 -XX:FreqInlineSize=100"
     jvm_options="$jvm_options -XX:CompileThresholdScaling=2"
-    # The native ciphers hold off collections for moments. After two such waits, these JDKs would report a full heap.
-    case ${java_version:-} in
-        1[7-9] | 2[01]) jvm_options="$jvm_options -XX:+UnlockDiagnosticVMOptions -XX:GCLockerRetryAllocationCount=100" ;;
-    esac
     # With an arena of malloc for each thread, each would keep the most memory that it has ever needed.
     export MALLOC_ARENA_MAX="${MALLOC_ARENA_MAX:-2}"
     # In a virtual machine, the first use of small pages slows collections and the loading of the index.
@@ -105,11 +101,6 @@ choose_jvm_options() { # arguments of the member
     small_heap=
     find_given_collector
     find_memory_limit /proc/self/cgroup /sys/fs/cgroup /proc/meminfo
-    # Older JDKs miss a limit of a group above theirs (JDK-8322420), and any limit since Linux 6.12 (JDK-8347811).
-    case ${java_version:-}:$given_options in
-        *-XX:MaxRAM=* | *-XX:-UseContainerSupport*) ;;
-        1[7-9]:* | 2[0-4]:*) jvm_options="$jvm_options${limit_mib:+ -XX:MaxRAM=${limit_mib}m}" ;;
-    esac
     if [ "${limit_mib:-512}" -lt 512 ]; then
         # The JVM and the database need about 100 MiB beside the heap. Huge pages would waste more.
         small_heap="-Xmx$((limit_mib * 3 / 8))m -Xms32m"

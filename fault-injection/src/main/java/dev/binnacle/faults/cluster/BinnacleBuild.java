@@ -42,13 +42,12 @@ public record BinnacleBuild(Path root, Path jar, String version) {
 
     /** Returns the command before the member's flags, for the JDK of this process. */
     public List<String> command(List<String> javaOptions) {
-        int java = Runtime.version().feature();
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("@" + root.resolve(isArchive(root) ? "lib/java.args" : ".mvn/member.args"));
-        Path cdsArguments = jar.resolveSibling("java-" + java + ".args");
-        if (Files.exists(cdsArguments)) {
-            command.add("@" + cdsArguments);
+        Path cacheArguments = jar.resolveSibling("java-" + Runtime.version().feature() + ".args");
+        if (Files.exists(cacheArguments)) {
+            command.add("@" + cacheArguments);
         }
         String classPath = jar + ":" + jar.resolveSibling("lib") + "/*";
         if (isArchive(root)) {

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Runs the tests of a member's threads in many schedules. The budget of a test is the number of schedules"
                     + " within which it must find its planted races.",
-            "Exits with 0 if all schedules pass, 1 if one fails, 2 for invalid arguments, 3 without JDK 25."
+            "Exits with 0 if all schedules pass, 1 if one fails, 2 for invalid arguments."
         })
 public final class ThreadsCommand implements Callable<Integer> {
     private static final Path CATALOGUE = Path.of("impl/mutation/catalogue/threads.txt");

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * The parsed command line. Not picocli, as in the other commands: it takes 140 ms to load and parse, and a small check
- * takes 50 (measured with the archive of classes that {@code ./binnacle} creates).
+ * takes 50 (measured with the cache of classes that {@code ./binnacle} creates).
  */
 final class CheckArguments {
     static final String USAGE = """

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -100,8 +99,7 @@ class MemoryOptionsTest {
         Files.createDirectories(directory.resolve(file).getParent());
         Files.writeString(directory.resolve(file), (1024 << 20) + "\n");
 
-        assertThat(maxRam(17)).containsExactly("-XX:MaxRAM=1024m");
-        assertThat(maxRam(25)).isEmpty();
+        assertThat(limitMib()).isEqualTo("1024");
     }
 
     @ParameterizedTest
@@ -110,23 +108,20 @@ class MemoryOptionsTest {
         Files.writeString(directory.resolve("groups"), "0::/\n");
         Files.writeString(directory.resolve("memory.max"), limit + "\n");
 
-        assertThat(maxRam(17)).isEmpty();
+        assertThat(limitMib()).isEmpty();
     }
 
     /** Runs the script on the files of the test in place of those of the kernel, for a machine with 8 GiB. */
-    private List<String> maxRam(int javaVersion) throws IOException {
+    private String limitMib() throws IOException {
         Files.writeString(directory.resolve("meminfo"), "MemTotal: 8388608 kB\n");
         String script =
                 Files.readString(SCRIPT).replace("/proc/self/cgroup /sys/fs/cgroup /proc/meminfo", "groups . meminfo");
-        ProcessBuilder shell = new ProcessBuilder("/bin/sh", "-euc", script + "choose_jvm_options; echo $jvm_options");
+        ProcessBuilder shell = new ProcessBuilder("/bin/sh", "-euc", script + "choose_jvm_options; echo =$limit_mib");
         shell.environment().clear();
-        shell.environment().put("java_version", "" + javaVersion);
-        String options = new String(
-                shell.directory(directory.toFile()).start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(options).contains("-XX:MaxRAMPercentage=50");
-        return Stream.of(options.split("\\s"))
-                .filter(option -> option.startsWith("-XX:MaxRAM="))
-                .toList();
+        String output =
+                shell.directory(directory.toFile()).start().inputReader().readAllAsString();
+        assertThat(output).startsWith("=");
+        return output.substring(1).strip();
     }
 
     @ParameterizedTest
