@@ -122,7 +122,7 @@ final class NeighbourRun {
                 }
             }
         }
-        return outcomes;
+        return List.copyOf(outcomes);
     }
 
     private List<NeighbourOutcome> runNeighbours(CampaignCluster cluster, RunClock clock) {

@@ -211,7 +211,7 @@ class OwnModelsTest {
                 || rest.stream().anyMatch(next -> {
                     Integer after = model.actions.apply(history.shape(next)).apply(state);
                     List<Integer> others = new ArrayList<>(rest);
-                    others.remove(next);
+                    others.remove(/* element */ next);
                     return after != null
                             && required.stream()
                                     .noneMatch(each -> each < next && history.client(each) == history.client(next))

@@ -26,6 +26,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import org.HdrHistogram.Histogram;
 
@@ -199,7 +200,7 @@ public final class CampaignFixture {
     }
 
     private void writeHistory(List<Map<String, Object>> history) throws IOException {
-        history.sort(Comparator.comparingLong(line -> (Long) line.get("call")));
+        history.sort(Comparator.comparingLong(line -> (Long) Objects.requireNonNull(line.get("call"))));
         StringBuilder text = new StringBuilder("{\"format\":\"binnacle-history\",\"version\":1,\"model\":\"etcd\"}\n");
         history.forEach(line -> text.append(JsonText.of(line)).append('\n'));
         Files.writeString(directory.resolve("history.jsonl"), text);

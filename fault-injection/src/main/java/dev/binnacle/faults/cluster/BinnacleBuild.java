@@ -66,17 +66,17 @@ public record BinnacleBuild(Path root, Path jar, String version) {
      * As {@link #command}, with the options and variables that the launcher would choose in a container of this size.
      */
     List<String> commandWithMemory(int memoryMib) {
-        String script =
-                ". \"$0\"; find_memory_limit() { limit_mib=%1$d; }; java_version=%2$d java=$1 BINNACLE_JAVA_OPTS=; shift; choose_jvm_options \"$@\"; exec \"$java\" -XX:MaxRAM=%1$dm $jvm_options \"$@\"";
+        String script = """
+                . "$0"
+                find_memory_limit() { limit_mib=%1$d; }
+                java=$1 BINNACLE_JAVA_OPTS=
+                shift
+                choose_jvm_options "$@"
+                exec "$java" -XX:MaxRAM=%1$dm $jvm_options "$@"
+                """.formatted(memoryMib);
         Path options =
                 root.resolve((isArchive(root) ? "" : "impl/distribution/src/main/package/") + "lib/jvm-options.sh");
-        return Stream.concat(
-                        Stream.of(
-                                "sh",
-                                "-c",
-                                script.formatted(memoryMib, Runtime.version().feature()),
-                                options.toString()),
-                        command(List.of()).stream())
+        return Stream.concat(Stream.of("sh", "-c", script, options.toString()), command(List.of()).stream())
                 .toList();
     }
 

@@ -135,7 +135,7 @@ final class DatabaseDirectory {
                         null);
             }
         }
-        return older;
+        return List.copyOf(older);
     }
 
     private static boolean isAfter(Path database, long index, BackendConfig config) {

@@ -239,8 +239,8 @@ class RocksBackendTest {
                 backend.flush();
                 Thread.getAllStackTraces().keySet().stream()
                         .filter(thread -> thread.getName().startsWith("backend-"))
-                        .filter(thread -> thread.getThreadGroup()
-                                == Thread.currentThread().getThreadGroup())
+                        .filter(thread ->
+                                Thread.currentThread().getThreadGroup().equals(thread.getThreadGroup()))
                         .forEach(threads::add);
             }
         });

@@ -66,7 +66,7 @@ record MemberRules(ObservedCluster cluster, LinkRules links) {
         }
         List<String> evidence = new ArrayList<>(List.of(member.describeSilence()));
         cluster.witnessesOf(member).forEach(witness -> evidence.add(witness.describeFailureAt(member)));
-        return evidence;
+        return List.copyOf(evidence);
     }
 
     private Optional<ClusterFinding> strangers() {

@@ -32,14 +32,6 @@ final class ImageNotices {
     private static final String COMMON_LICENSES = "usr/share/common-licenses";
     private static final Pattern GO_MODULE = Pattern.compile("(?m)^\\t(?:mod|dep)\\t(\\S+)\\t(v\\S+)");
     private static final Pattern NOTICE_FILE = Pattern.compile("(?i)(licen[sc]e|notice|copying|patents).*");
-    private static final String SOURCES = """
-            This image has unchanged files of the packages below. Their licenses are in /usr/share/doc/NAME/copyright
-            and in /usr/share/common-licenses. Each line has the command that gets the complete sources of a package
-            on the system that is described at the end. The notices of Binnacle are in /usr/lib/binnacle.
-
-            %s
-
-            %s""";
 
     private ImageNotices() {}
 
@@ -68,8 +60,14 @@ final class ImageNotices {
                 "--showformat=${Package} ${Version}: apt-get source ${source:Package}=${source:Version}\\n",
                 "--show"));
         command.addAll(SYSTEM_PACKAGES);
-        return SOURCES.formatted(
-                Shell.run(command), Files.readString(system.root().resolve("usr/lib/os-release")));
+        return """
+                This image has unchanged files of the packages below. Their licenses are in /usr/share/doc/NAME/copyright
+                and in /usr/share/common-licenses. Each line has the command that gets the complete sources of a package
+                on the system that is described at the end. The notices of Binnacle are in /usr/lib/binnacle.
+
+                %s
+
+                %s""".formatted(Shell.run(command), Files.readString(system.root().resolve("usr/lib/os-release")));
     }
 
     /** A program of Go names the modules that it was built from. */

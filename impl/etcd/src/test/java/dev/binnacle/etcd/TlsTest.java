@@ -152,12 +152,14 @@ class TlsTest {
 
     @Test
     void grpc_works_for_clients_with_a_certificate() throws IOException {
-        SslContext context = GrpcSslContexts.forClient()
+        assertThat(put(withCertificate())).isEqualTo(2);
+    }
+
+    private SslContext withCertificate() throws IOException {
+        return GrpcSslContexts.forClient()
                 .trustManager(authority.getCertificate())
                 .keyManager(client.getKeyPair().getPrivate(), client.getCertificatePath())
                 .build();
-
-        assertThat(put(context)).isEqualTo(2);
     }
 
     @Test
@@ -190,7 +192,7 @@ class TlsTest {
                 .build();
 
         assertThat(TestServer.errorOf(() -> put(context))).startsWith("UNAVAILABLE");
-        grpc_works_for_clients_with_a_certificate();
+        assertThat(put(withCertificate())).isEqualTo(2);
     }
 
     @Test

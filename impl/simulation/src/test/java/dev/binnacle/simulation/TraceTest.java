@@ -125,7 +125,7 @@ class TraceTest {
     }
 
     /** A change that makes a trace invalid, applied to the first line that matches. */
-    private record TraceChange(String name, String pattern, String replacement) {
+    record TraceChange(String name, String pattern, String replacement) {
         @Override
         public String toString() {
             return name;

@@ -245,7 +245,7 @@ final class SetPass {
             openAdditions.remove(operation);
             lasting.add(step.element());
         } else {
-            Objects.requireNonNull(openChanges.get(step.element())).remove((Integer) operation);
+            Objects.requireNonNull(openChanges.get(step.element())).remove(/* element */ (Integer) operation);
             presentRemovable.remove(step.element());
             if (step.is(Kind.ADDS)) {
                 presentRemovable.add(step.element());

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ListAppend() implements Specification<Map<Object, List<Object>>> {
 
+    @SuppressWarnings("ReferenceEquality") // the first change copies the state
     private record ListTransaction(List<MicroOperation> steps, boolean hasResult)
             implements Action<Map<Object, List<Object>>> {
         @Override

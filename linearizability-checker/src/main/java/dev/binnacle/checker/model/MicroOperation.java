@@ -25,7 +25,7 @@ public record MicroOperation(boolean isRead, Object key, Object value) {
         if (value == Nil.NIL
                 && shape.outcome() != Outcome.OK
                 && shape.function().equals("read")) {
-            return List.of();
+            return new ArrayList<>();
         }
         if (!(value instanceof List<?> items)) {
             throw new IllegalArgumentException("a transaction is a list of micro-operations, not " + Shape.text(value));

@@ -21,6 +21,7 @@ public record MultiRegister(Object initialValue) implements Specification<Map<Ob
         this(Nil.NIL);
     }
 
+    @SuppressWarnings("ReferenceEquality") // the first change copies the state
     private record RegisterTransaction(List<MicroOperation> steps, boolean hasResult, Object initialValue)
             implements Action<Map<Object, Object>> {
         @Override

@@ -53,7 +53,7 @@ public record SetModel() implements Specification<Set<Object>> {
 
     private static Set<Object> elements(Object value) {
         if (value == Nil.NIL) {
-            return Set.of();
+            return new HashSet<>();
         }
         if (value instanceof Collection<?> collection) {
             return new HashSet<>((Collection<?>) Values.canonical(collection));

@@ -53,6 +53,7 @@ public final class Values {
         return value instanceof Collection<?> collection ? canonical(collection) : value;
     }
 
+    @SuppressWarnings("ReferenceEquality") // a canonical value is returned as it is
     private static Object canonical(Collection<?> collection) {
         boolean isCanonical = true;
         for (Object item : collection) {

@@ -84,6 +84,7 @@ public final class SplitHistory<S> {
         distribute(local);
     }
 
+    @SuppressWarnings("ReferenceEquality") // UNSPLIT is a marker
     private void distribute(int[] local) {
         int[] counts = new int[events.length];
         for (int position = 0; position < history.eventCount(); position++) {
@@ -121,6 +122,7 @@ public final class SplitHistory<S> {
     }
 
     /** Indexes into the history of the part's operations, in order of calls. */
+    @SuppressWarnings("ReferenceEquality") // UNSPLIT is a marker
     public int[] operations(int part) {
         if (part >= ids.length || ids[part] == UNSPLIT) {
             BitSet others = new BitSet();

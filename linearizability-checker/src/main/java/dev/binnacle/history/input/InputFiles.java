@@ -54,6 +54,7 @@ public final class InputFiles {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // a stream that is not compressed is returned as it is
     private static InputStream decompress(Path file, InputStream compressed) throws IOException {
         InputStream in = compressed;
         for (int layer = 0; layer < LAYERS_MAX; layer++) {

@@ -51,6 +51,7 @@ public final class SmallMap<K> extends AbstractMap<K, Object> {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // the same object is the quick case
     private int index(@Nullable Object key) {
         if (indexes != null) {
             return indexes.getOrDefault(key, -1);

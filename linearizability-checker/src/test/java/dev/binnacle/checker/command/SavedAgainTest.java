@@ -174,7 +174,7 @@ class SavedAgainTest {
         }
     }
 
-    private enum Compression {
+    enum Compression {
         GZIP,
         BZIP2,
         XZ,
@@ -182,27 +182,19 @@ class SavedAgainTest {
         ZIP;
 
         OutputStream compress(OutputStream out) throws IOException {
-            switch (this) {
-                case GZIP -> {
-                    return new GZIPOutputStream(out);
-                }
-                case BZIP2 -> {
-                    return new BZip2CompressorOutputStream(out);
-                }
-                case XZ -> {
-                    return new XZOutputStream(out, new LZMA2Options());
-                }
-                case ZSTD -> {
-                    return new ZstdOutputStream(out);
-                }
+            return switch (this) {
+                case GZIP -> new GZIPOutputStream(out);
+                case BZIP2 -> new BZip2CompressorOutputStream(out);
+                case XZ -> new XZOutputStream(out, new LZMA2Options());
+                case ZSTD -> new ZstdOutputStream(out);
                 default -> {
                     ZipOutputStream zip = new ZipOutputStream(out);
                     zip.putNextEntry(new ZipEntry("store/results.edn"));
                     zip.write("{:valid? true}".getBytes(StandardCharsets.UTF_8));
                     zip.putNextEntry(new ZipEntry("store/history.edn"));
-                    return zip;
+                    yield zip;
                 }
-            }
+            };
         }
     }
 

@@ -119,22 +119,16 @@ final class PlantedViolation {
     private Shape wrongOperation(Object key) {
         Object current = values.getOrDefault(key, Nil.NIL);
         isPlanted = true;
-        switch (fault) {
-            case INVENTED_VALUE -> {
-                return read(key, -7L, Outcome.OK);
-            }
-            case STALE_READ -> {
-                return read(key, previous.getOrDefault(key, -8L), Outcome.OK);
-            }
-            case LOST_WRITE -> {
-                return new Shape("write", key, value(), Nil.NIL, Outcome.OK);
-            }
+        return switch (fault) {
+            case INVENTED_VALUE -> read(key, -7L, Outcome.OK);
+            case STALE_READ -> read(key, previous.getOrDefault(key, -8L), Outcome.OK);
+            case LOST_WRITE -> new Shape("write", key, value(), Nil.NIL, Outcome.OK);
             default -> {
                 Object written = value();
                 write(key, written);
-                return new Shape("cas", key, List.of(current.equals(-9L) ? 0L : -9L, written), Nil.NIL, Outcome.OK);
+                yield new Shape("cas", key, List.of(current.equals(-9L) ? 0L : -9L, written), Nil.NIL, Outcome.OK);
             }
-        }
+        };
     }
 
     private static Shape read(Object key, Object result, Outcome outcome) {

@@ -113,7 +113,7 @@ final class WorkloadReference {
                     || transfer.get("from") == null
                     || transfer.get("to") == null
                     || transfer.values().stream().anyMatch(Objects::isNull)) {
-                return Set.of();
+                return new HashSet<>();
             }
             accounts.removeAll(List.of("" + transfer.get("from"), "" + transfer.get("to")));
         }

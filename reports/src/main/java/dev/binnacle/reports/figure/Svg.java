@@ -30,6 +30,7 @@ final class Svg {
         add("<circle cx=\"%.1f\" cy=\"%.1f\" r=\"2.5\" fill=\"white\" stroke=\"%s\"/>", x, y, TEXT_COLOUR);
     }
 
+    @SuppressWarnings("AnnotateFormatMethod") // this module does not have that annotation
     private void add(String format, Object... arguments) {
         elements.append(String.format(Locale.ROOT, format, arguments)).append('\n');
     }

@@ -87,7 +87,7 @@ public final class Program {
             }
             all.addAll(classesOf(subclass));
         }
-        return all;
+        return List.copyOf(all);
     }
 
     /** The class, its superclasses, and then its interfaces, as far as they belong to the program. */

@@ -241,7 +241,7 @@ final class RaftInvariant {
             return;
         }
         for (int index = last; index > kept; index--) {
-            monitor.remove(log.relation, member.id, index, log.entries.remove(index));
+            monitor.remove(log.relation, member.id, index, log.entries.remove(/* index */ index));
         }
         for (int index = kept + 1; index <= lastIndex; index++) {
             int entry = index <= baseIndex

@@ -102,14 +102,14 @@ final class LaggardWalk {
         if (isOnlyDelayed) {
             exchangeAfter(Step.of(Verb.TIMEOUT, oldLeader), all);
         } else if (losesLeader) { // it takes writes that no other member gets
-            majority.remove((Integer) oldLeader);
+            majority.remove(/* element */ (Integer) oldLeader);
             compactSome(List.of(oldLeader), 2);
             propose(oldLeader, random.nextInt(1, 7));
         }
         while (majority.size() > all.size() / 2 + 1) {
             int position = random.nextInt(majority.size());
             if (majority.get(position) != oldLeader) {
-                majority.remove(position);
+                majority.remove(/* index */ position);
             }
         }
         if (!isOnlyDelayed && !losesLeader) {

@@ -98,7 +98,7 @@ public final class EtcdSource implements BackupSource, AutoCloseable {
                 failures.add(e);
             }
         }
-        return failures;
+        return List.copyOf(failures);
     }
 
     private static boolean isTimeout(IOException failure) {

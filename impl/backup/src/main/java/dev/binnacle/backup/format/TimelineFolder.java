@@ -328,7 +328,7 @@ public final class TimelineFolder {
                             .orElseThrow(() -> new DamagedBackupException(path, "contains a foreign file")),
                     each.getValue()));
         }
-        return files;
+        return List.copyOf(files);
     }
 
     /** @throws DamagedBackupException if the file is missing or damaged */

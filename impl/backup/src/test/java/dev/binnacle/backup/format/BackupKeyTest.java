@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -54,7 +55,7 @@ class BackupKeyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void a_file_with_a_byte_order_mark_and_line_ends_has_the_same_key(String charset) throws IOException {
+    void a_file_with_a_byte_order_mark_and_line_ends_has_the_same_key(Charset charset) throws IOException {
         Path file = Files.write(directory.resolve("key"), ("\uFEFF" + SECRET + "\r\n").getBytes(charset));
 
         assertThat(BackupKey.read(file.toString()).id()).isEqualTo(KEY.id());

@@ -156,32 +156,30 @@ public final class FakeS3 implements AutoCloseable {
 
     private Answer execute(String method, String key, byte[] body) {
         try {
-            switch (method) {
+            return switch (method) {
                 case "PUT" -> {
                     objects.put(key, body);
-                    return new Answer(200, "");
+                    yield new Answer(200, "");
                 }
                 case "DELETE" -> {
                     if (!hasBatchDelete) {
                         objects.get(key);
                     }
                     objects.delete(List.of(key));
-                    return new Answer(204, "");
+                    yield new Answer(204, "");
                 }
                 case "POST" -> {
                     if (!hasBatchDelete) {
-                        return Answer.error(400, "NotImplemented");
+                        yield Answer.error(400, "NotImplemented");
                     }
                     objects.delete(KEY.matcher(new String(body, UTF_8))
                             .results()
                             .map(each -> each.group(1))
                             .toList());
-                    return new Answer(200, "<DeleteResult/>");
+                    yield new Answer(200, "<DeleteResult/>");
                 }
-                default -> {
-                    return new Answer(200, new String(objects.get(key), ISO_8859_1));
-                }
-            }
+                default -> new Answer(200, new String(objects.get(key), ISO_8859_1));
+            };
         } catch (NoSuchFileException e) {
             return Answer.error(404, "NoSuchKey");
         }

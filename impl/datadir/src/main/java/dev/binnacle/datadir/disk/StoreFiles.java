@@ -82,7 +82,7 @@ public final class StoreFiles extends DiskFiles<DurableBackend> {
             reader.forEach(
                     Table.MEMBERS.bucket(), (key, json) -> members.add(MemberJson.read(EtcdRecordCodec.text(json))));
         }
-        return members;
+        return List.copyOf(members);
     }
 
     @Override

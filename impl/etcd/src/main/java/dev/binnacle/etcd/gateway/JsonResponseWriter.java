@@ -60,7 +60,7 @@ final class JsonResponseWriter {
             private boolean isFirst = true;
             private long messageBytes;
 
-            /** Simple clients of a stream parse each chunk as one message, and those of a websocket each frame. */
+            // Simple clients of a stream parse each chunk as one message, and those of a websocket each frame.
             @Override
             public boolean needsSize() {
                 return exchange.isWebSocket() || (isStream && exchange.needsSizeOfParts());

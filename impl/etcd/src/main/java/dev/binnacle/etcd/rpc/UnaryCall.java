@@ -109,6 +109,7 @@ public final class UnaryCall<R> {
     /**
      * A command has had no effect if it was judged by other rules than those of its entry. The new rules then decide.
      */
+    @SuppressWarnings("ReferenceEquality") // changed rules are a new object
     private boolean tryRepeat(Result result) {
         boolean isOvertaken = result instanceof Result.Refused refused
                 && (refused.error() == StoreError.AUTH_OLD_REVISION || refused.error() == StoreError.USER_EMPTY)

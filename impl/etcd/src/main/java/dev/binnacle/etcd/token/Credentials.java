@@ -66,6 +66,7 @@ public final class Credentials {
         return token != null;
     }
 
+    @SuppressWarnings("ReferenceEquality") // changed rules are a new object
     public VerifiedIdentity identityIn(View view) {
         AuthState rules = view.authState();
         Judgement known = last;

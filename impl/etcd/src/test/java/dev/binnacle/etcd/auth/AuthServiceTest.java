@@ -234,6 +234,7 @@ class AuthServiceTest {
     }
 
     @Test
+    @SuppressWarnings("AvoidValueSetter") // the numbers are those that etcd's clients send
     void cluster_wide_operations_need_root() {
         var maintenance = as("ann", server.maintenance());
         assertThat(errorOf(() -> as("ann", server.kv()).compact(CompactionRequest.getDefaultInstance())))

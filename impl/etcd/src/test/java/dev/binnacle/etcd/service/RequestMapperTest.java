@@ -112,6 +112,7 @@ class RequestMapperTest {
     }
 
     @Test
+    @SuppressWarnings("AvoidValueSetter") // the numbers are those that etcd's clients send
     void a_compare_takes_the_field_of_its_target() throws InvalidRequestException {
         assertThat(mapped(Compare.newBuilder().setVersion(1))).isEqualTo("VERSION EQUAL 1");
         assertThat(mapped(

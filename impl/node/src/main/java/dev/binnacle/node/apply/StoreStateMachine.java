@@ -95,6 +95,7 @@ public final class StoreStateMachine implements StateMachine<StoreResponse> {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // changed rules are a new object
     private StoreResponse applyCommand(long index, long term, Command command, Class<?> type) {
         long startNs = clock.nowNs();
         AuthState rules = keySpace.authState();

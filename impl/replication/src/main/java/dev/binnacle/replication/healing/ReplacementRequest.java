@@ -89,7 +89,7 @@ public final class ReplacementRequest {
         if (record != null
                 && record.origin() == DataDirRecord.Origin.RESTORED
                 && record.peers().isEmpty()) {
-            return Set.of();
+            return new TreeSet<>();
         }
         Set<URI> urls = new TreeSet<>(loss.witnesses());
         urls.addAll(record != null ? record.peerUrls() : config.cluster().otherUrls());

@@ -44,6 +44,7 @@ final class MembershipMonitor implements ApplyObserver {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // a changed table is a new object
     public void published(AppliedState applied) {
         List<ClusterMember> newMembers = applied.members();
         if (newMembers == members || newMembers.isEmpty()) {

@@ -79,7 +79,7 @@ final class RegistryDiscovery {
     /** In the order of their registration. */
     private List<RegisteredValue> members() throws StartException {
         return registry.list(prefix + "/members/").stream()
-                .sorted(Comparator.comparing(RegisteredValue::createRevision))
+                .sorted(Comparator.comparingLong(RegisteredValue::createRevision))
                 .toList();
     }
 

@@ -42,7 +42,7 @@ final class SrvLookup {
             for (int i = 0; records != null && i < records.size(); i++) {
                 found.add(parse(String.valueOf(records.get(i))));
             }
-            return found;
+            return List.copyOf(found);
         } catch (NameNotFoundException e) {
             return List.of();
         } finally {

@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The Raft server of one data dir. It wraps the production core, and shows each of its steps to the invariants. */
+@SuppressWarnings("ReferenceEquality") // each start has a core of its own
 final class ObservedServer implements MemberView {
     private final SimulationContext context;
     private final InvariantChecker invariants;

@@ -25,7 +25,7 @@ final class SimulatedEventLoop extends SimulatedExecutor implements EventLoop {
                 return 0;
             }
 
-            /** No virtual time passes within a task, but the transport tells its pings apart by their times. */
+            // No virtual time passes within a task, but the transport tells its pings apart by their times.
             @Override
             public long nanoTime() {
                 lastNs = Math.max(lastNs + 1, process.nowNs());

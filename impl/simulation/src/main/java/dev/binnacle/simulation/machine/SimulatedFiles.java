@@ -98,6 +98,7 @@ final class SimulatedFiles implements WalStorage {
         return copy;
     }
 
+    @SuppressWarnings("ReferenceEquality") // each write creates a new content
     private static byte[] tornContent(FileContent content, SimulationRandom random) {
         if (content.now == content.durable) {
             return content.now;
@@ -118,6 +119,7 @@ final class SimulatedFiles implements WalStorage {
      * Flips one bit of data that was confirmed by a force and followed by more forced data. Returns false if there is
      * none yet.
      */
+    @SuppressWarnings("ReferenceEquality") // each write creates a new content
     boolean flipBit(long number) {
         List<FileContent> proven = new ArrayList<>();
         for (FileContent content : durableFiles.values()) {

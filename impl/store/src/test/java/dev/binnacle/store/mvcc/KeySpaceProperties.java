@@ -31,7 +31,7 @@ class KeySpaceProperties {
     private static final RequestValidator VALIDATOR = new RequestValidator(128);
 
     /** One random step. */
-    private interface Step {
+    interface Step {
         void run(StoreUnderTest subject);
     }
 

@@ -31,7 +31,7 @@ class SmallAlphabetProperties {
     private static final byte[] B = {'b'};
     private static final long LEASE = 7;
 
-    private enum Step {
+    enum Step {
         PUT_A,
         PUT_B,
         PUT_A_WITH_LEASE,

@@ -29,7 +29,7 @@ class WatchProperties {
     private static final RequestValidator VALIDATOR = new RequestValidator(128);
     private static final int STREAMS = 2;
 
-    private interface Step {
+    interface Step {
         void run(StoreUnderTest subject);
     }
 

@@ -106,7 +106,7 @@ final class WatchMapper {
                 watch.add(response);
             }
         }
-        return all;
+        return List.copyOf(all);
     }
 
     /** Returns the number of watches that the member has accepted on the stream, whatever their options. */

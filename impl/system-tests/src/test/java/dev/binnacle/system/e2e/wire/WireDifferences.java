@@ -75,6 +75,6 @@ final class WireDifferences {
             }
         });
         spare.forEach(entry -> findings.add("no case needs the listed difference " + entry));
-        return findings;
+        return List.copyOf(findings);
     }
 }
