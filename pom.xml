@@ -71,6 +71,7 @@
     <!-- Later BOMs name releases of chronicle-wire that Maven Central does not have. -->
     <chronicle-bom.version>2026.18</chronicle-bom.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <!-- The BOM and the code generator of the next release are not on Maven Central. -->
     <grpc.version>1.86.0</grpc.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>3.3.1</jackson.version>
@@ -91,7 +92,8 @@
     <!-- Later releases are not on Maven Central as a webjar. -->
     <uplot.version>1.6.30</uplot.version>
     <xz.version>1.13</xz.version>
-    <z3.version>5.3.3</z3.version>
+    <!-- The next release needs glibc 2.38, which Debian 12, Ubuntu 22.04 and RHEL 9 lack. -->
+    <z3.version>4.14.1</z3.version>
     <zstd-jni.version>1.6.0-3</zstd-jni.version>
 
     <!-- Tests and checks. -->

@@ -13,6 +13,7 @@ updates:
     ignore:
       # pom.xml gives the reasons.
       - dependency-name: 'net.jqwik:*'
+      - dependency-name: 'tools.aqua:z3-turnkey'
       - dependency-name: 'org.junit*'
         update-types: ['version-update:semver-major']
 
