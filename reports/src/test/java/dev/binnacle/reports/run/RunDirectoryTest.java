@@ -119,7 +119,7 @@ class RunDirectoryTest {
                 "run.json | \"durationMs\": 60000 | \"durationMs\": 99999999999999999999 | does not fit 64 bits",
                 "run.json | \"durationMs\": 60000 | \"durationMs\": null | \"durationMs\" must be a whole number, not null",
                 "run.json | \"kind\": \"campaign\" | \"kind\": \"picnic\" | \"kind\" is \"picnic\"; expected one of [campaign, bench]",
-                "run.json | \"seed\": 7 | \"seed\": 7, \"seed\": 8 | run.json:7: Duplicate field 'seed'",
+                "run.json | \"seed\": 7 | \"seed\": 7, \"seed\": 8 | run.json:7: Duplicate Object property \"seed\"",
                 "run.json | \"seed\": 7 | \"seed\": 7.5 | \"seed\" must be a whole number, not a number",
                 "run.json | witness-register.html | ../witness.html | it must be in the run directory",
                 "faults.jsonl | \"n3\" | \"n9\" | faults.jsonl:3: run.json has no member \"n9\", only [n1, n2, n3]",
