@@ -292,7 +292,7 @@ final class PeerChannel implements OutboundConnection.Listener {
         if (connection == null) {
             return;
         }
-        idlePings++;
+        idlePings = backlog.isPending() ? 0 : idlePings + 1; // a close would drop the chunks that are under way
         if (purpose == Purpose.SNAPSHOTS && idlePings > IDLE_PINGS_MAX) {
             closeIdle();
         } else {

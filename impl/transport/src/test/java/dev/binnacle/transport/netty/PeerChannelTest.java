@@ -273,6 +273,19 @@ class PeerChannelTest {
     }
 
     @Test
+    void the_connection_for_snapshots_is_not_idle_while_a_slow_member_receives_a_chunk() {
+        peers.answersPings = false;
+        open(Purpose.SNAPSHOTS, OPEN_PORT).send(entryOf(1), new byte[0]);
+
+        for (int count = 0; count < 10; count++) {
+            peers.advanceMs(500);
+            peers.newest().send(FrameType.PONG, out -> out.writeLong(1)); // repeats one from before the chunk
+        }
+
+        assertThat(peers.newest().channel.isOpen()).isTrue();
+    }
+
+    @Test
     void after_a_failure_the_connection_for_snapshots_pauses_and_then_waits_for_a_frame() {
         PeerChannel channel = open(Purpose.SNAPSHOTS, 1);
 
