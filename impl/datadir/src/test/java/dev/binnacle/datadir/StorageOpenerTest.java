@@ -60,6 +60,31 @@ class StorageOpenerTest {
         assertThat(storage.recovered().lastIndex()).isEqualTo(2);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "data, data, wal",
+        "file, file/data, wal",
+        "file, link, wal",
+        "data/member, data, wal",
+        "data/member/kv, data, wal",
+        "wal, data, wal",
+        "file, data, file/wal",
+        "file, data, link"
+    })
+    void a_plain_file_in_the_way_is_not_taken_for_an_empty_data_dir(
+            String file, String dataDir, String walDir, @TempDir Path folder) throws Exception {
+        Files.createDirectories(folder.resolve(file).resolveSibling(""));
+        Files.createFile(folder.resolve(file));
+        Files.createSymbolicLink(folder.resolve("link"), folder.resolve("file/below"));
+        Map<String, String> flags = Map.of(
+                "data-dir", folder.resolve(dataDir).toString(),
+                "wal-dir", folder.resolve(walDir).toString());
+        MemberConfig config = ConfigLoader.load(flags, Map.of()).config();
+        var opener = new StorageOpener<>(config.replica(), new StoreFiles(config), new SplittableRandom(1));
+
+        assertThatThrownBy(opener::read).hasMessageFindingMatch("Not a directory|NotDirectoryException");
+    }
+
     private static MemberConfig firstOfTwo(Path folder, boolean forcesNewCluster) throws Exception {
         Map<String, String> flags = Map.of(
                 "name", "a",

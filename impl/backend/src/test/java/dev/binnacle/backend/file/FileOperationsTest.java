@@ -10,6 +10,7 @@ import dev.binnacle.statemachine.file.FreeSpace;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
@@ -42,6 +43,27 @@ class FileOperationsTest {
 
         assertThat(DurableFiles.exists(directory.resolve("missing"))).isFalse();
         assertThatThrownBy(() -> DurableFiles.exists(file.resolve("below"))).hasMessageContaining("Not a directory");
+    }
+
+    @Test
+    void a_look_up_fails_however_its_path_leads_through_a_plain_file() throws IOException {
+        Path file = Files.createFile(directory.resolve("file"));
+        Path toFile = Files.createSymbolicLink(directory.resolve("to-file"), file);
+        Path toBelow = Files.createSymbolicLink(directory.resolve("to-below"), file.resolve("below"));
+
+        for (Path path : List.of(file.resolve("a/b"), toFile.resolve("a"), toBelow.resolve("a"))) {
+            assertThatThrownBy(() -> DurableFiles.isDirectory(path)).hasMessage(path + ": Not a directory");
+            assertThatThrownBy(() -> DurableFiles.deleteTree(path)).hasMessage(path + ": Not a directory");
+        }
+        assertThatThrownBy(() -> DurableFiles.exists(toBelow)).hasMessage(toBelow + ": Not a directory");
+    }
+
+    @Test
+    void a_link_that_leads_nowhere_is_found_unless_it_is_followed() throws IOException {
+        Path link = Files.createSymbolicLink(directory.resolve("link"), directory.resolve("missing"));
+
+        assertThat(DurableFiles.exists(link)).isFalse();
+        assertThat(DurableFiles.attributesOf(link, LinkOption.NOFOLLOW_LINKS)).isPresent();
     }
 
     @Test

@@ -118,6 +118,17 @@ class DirectoryTargetTest {
         assertThatIOException().isThrownBy(() -> send(request, open())).withMessage(root() + " is not a directory");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void a_directory_below_a_plain_file_is_not_taken_for_an_empty_backup(Request request) throws IOException {
+        Files.createSymbolicLink(
+                root(), Files.createFile(directory.resolve("file")).resolve("below"));
+
+        assertThatIOException()
+                .isThrownBy(() -> send(request, open()))
+                .withMessage("cannot read " + root() + ": Not a directory");
+    }
+
     @Test
     void a_directory_that_disappears_during_a_listing_fails_it() throws IOException {
         BackupTarget target = open();

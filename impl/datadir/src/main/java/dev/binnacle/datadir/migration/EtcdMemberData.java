@@ -7,6 +7,7 @@ import dev.binnacle.datadir.DataDir;
 import dev.binnacle.datadir.ReturnNote;
 import dev.binnacle.datadir.migration.LogTranslator.TranslatedLog;
 import dev.binnacle.raft.Entry;
+import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.wal.format.WalIdentity;
 import java.io.Closeable;
@@ -98,7 +99,7 @@ record EtcdMemberData(EtcdDatabase database, LogTranslator.Source source, Transl
         if (main.appliedIndex() < snapshot.index()) {
             // The leader has sent a database, and etcd stopped before it replaced its own.
             Path received = directory.resolve(String.format(Locale.ROOT, "%016x.snap.db", snapshot.index()));
-            if (!Files.exists(received)) {
+            if (!DurableFiles.exists(received)) {
                 return Optional.empty();
             }
             database = openDatabase(received, wal);

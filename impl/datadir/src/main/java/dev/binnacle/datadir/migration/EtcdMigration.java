@@ -69,7 +69,7 @@ public final class EtcdMigration {
         return DurableFiles.exists(dataDir.walAfterMove())
                 || ChronicleLog.identityOf(dataDir.wal()).isPresent()
                 || !EtcdWalFiles.list(dataDir.wal()).isEmpty()
-                || Files.isDirectory(dataDir.etcdSnap());
+                || DurableFiles.isDirectory(dataDir.etcdSnap());
     }
 
     /**

@@ -115,8 +115,8 @@ public final class EtcdReturn {
     }
 
     /** Whether an earlier call was interrupted, and only {@link #finish} remains. */
-    public boolean isUnfinished() {
-        return Files.exists(dataDir.etcdSnapForReturn());
+    public boolean isUnfinished() throws IOException {
+        return DurableFiles.exists(dataDir.etcdSnapForReturn());
     }
 
     /** Gives etcd the contents of the member's database. */
@@ -190,7 +190,7 @@ public final class EtcdReturn {
         Invariant.check(
                 DurableFiles.exists(dataDir.etcdSnapForReturn()), "files are set aside only when etcd's are ready");
         Path wal = dataDir.wal().toAbsolutePath().normalize();
-        if (Files.exists(preparedWal())) {
+        if (DurableFiles.exists(preparedWal())) {
             List<Path> outdated = EtcdWalFiles.list(dataDir.wal());
             setAside(dataDir.wal(), path -> !isOfLog(path) && !outdated.contains(path));
             DurableFiles.DISK.rename(preparedWal(), dataDir.wal().resolve(FIRST_WAL_FILE));

@@ -1,5 +1,6 @@
 package dev.binnacle.datadir.migration;
 
+import dev.binnacle.statemachine.file.DurableFiles;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -48,7 +49,7 @@ final class EtcdWalFiles implements Closeable {
 
     /** The paths of the files in {@code directory}, in order; none if it does not exist. */
     static List<Path> list(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
+        if (!DurableFiles.isDirectory(directory)) {
             return List.of();
         }
         try (Stream<Path> paths = Files.list(directory)) {

@@ -10,13 +10,13 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.spi.FileSystemProvider;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
@@ -51,24 +51,35 @@ public class DurableFiles {
      * Returns nothing only if the file system has answered "no such file" twice. {@link Files#exists} and {@link
      * Files#isDirectory} give that answer also if the call fails.
      *
-     * @throws IOException if the file system cannot tell
+     * @throws IOException if the file system cannot tell, or if the path leads through a file that is no directory
      */
     public static Optional<BasicFileAttributes> attributesOf(Path path, LinkOption... options) throws IOException {
         Optional<BasicFileAttributes> first = lookUp(path, options);
         return first.isPresent() ? first : lookUp(path, options);
     }
 
+    /**
+     * {@link Files#readAttributes} and {@link Files#notExists} turn "Not a directory" into "no such file". The call of
+     * the provider keeps the two apart, but only if it follows links.
+     */
     private static Optional<BasicFileAttributes> lookUp(Path path, LinkOption... options) throws IOException {
-        try {
-            return Optional.of(Files.readAttributes(path, BasicFileAttributes.class, options));
-        } catch (NoSuchFileException e) {
-            return Optional.empty();
-        }
+        FileSystemProvider provider = path.getFileSystem().provider();
+        BasicFileAttributes found = provider.readAttributesIfExists(path, BasicFileAttributes.class, options);
+        return found == null && options.length > 0 && lookUp(path).isPresent()
+                ? Optional.of(Files.readAttributes(path, BasicFileAttributes.class, options))
+                : Optional.ofNullable(found);
     }
 
     /** See {@link #attributesOf}. */
     public static boolean exists(Path path) throws IOException {
         return attributesOf(path).isPresent();
+    }
+
+    /** See {@link #attributesOf}. */
+    public static boolean isDirectory(Path path, LinkOption... options) throws IOException {
+        return attributesOf(path, options)
+                .filter(BasicFileAttributes::isDirectory)
+                .isPresent();
     }
 
     /** Creates or replaces a file that only its owner may read. */

@@ -7,7 +7,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -117,9 +116,7 @@ public final class Mounts {
     }
 
     private static boolean isDirectory(Path path) throws IOException {
-        return DurableFiles.attributesOf(path, LinkOption.NOFOLLOW_LINKS)
-                .filter(BasicFileAttributes::isDirectory)
-                .isPresent();
+        return DurableFiles.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
     }
 
     private static boolean isOfFileSystem(Path entry) {

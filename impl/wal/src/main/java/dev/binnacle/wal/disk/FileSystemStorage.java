@@ -10,7 +10,6 @@ import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -153,14 +152,12 @@ public final class FileSystemStorage implements WalStorage {
         return isFoundAtOnce || isFound(path); // "no such file" counts only when it is seen twice
     }
 
-    /** {@link Files#exists} would also return false if the call fails. */
+    /**
+     * {@link Files#exists} would also return false if the call fails, and {@link Files#readAttributes} turns "Not a
+     * directory" into "no such file".
+     */
     private static boolean isFound(Path path) throws IOException {
-        try {
-            Files.readAttributes(path, BasicFileAttributes.class);
-            return true;
-        } catch (NoSuchFileException e) {
-            return false;
-        }
+        return path.getFileSystem().provider().readAttributesIfExists(path, BasicFileAttributes.class) != null;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.binnacle.wal.disk;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.wal.format.WalStorage.StorageFile;
 import java.io.IOException;
@@ -30,6 +31,13 @@ class FileSystemStorageTest {
     @AfterEach
     void checkThatNothingIsOpen() throws IOException {
         assertThat(ProcessResources.openFiles(temp)).isEmpty();
+    }
+
+    @Test
+    void a_path_below_a_plain_file_is_not_taken_for_a_missing_log() throws IOException {
+        Path below = Files.createFile(temp.resolve("file")).resolve("wal");
+
+        assertThatThrownBy(() -> storage.exists(below)).hasMessage(below + ": Not a directory");
     }
 
     @Test
