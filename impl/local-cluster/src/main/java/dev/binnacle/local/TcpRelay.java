@@ -71,9 +71,7 @@ public final class TcpRelay implements AutoCloseable {
     }
 
     private Thread newThread(Runnable work) {
-        Thread thread = new Thread(work, "relay on " + port());
-        thread.setDaemon(true);
-        return thread;
+        return Thread.ofPlatform().daemon().name("relay on " + port()).unstarted(work);
     }
 
     private void accept() {
@@ -146,10 +144,7 @@ public final class TcpRelay implements AutoCloseable {
 
         void connect() throws IOException, InterruptedException {
             Route route = router.route(caller);
-            synchronized (this) {
-                // Creates the descriptor. On JDK 17, a close during its creation may leave it open.
-                target.setTcpNoDelay(true);
-            }
+            target.setTcpNoDelay(true);
             target.connect(new InetSocketAddress(server.getInetAddress(), targetPort.getAsInt()));
             caller.setTcpNoDelay(true);
             forward(route.toTarget(), caller, target);

@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
-import software.amazon.awssdk.core.ResponseBytes;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -28,7 +27,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3ClientBuilder;
-import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
@@ -176,21 +175,13 @@ final class S3Target implements BackupTarget {
         }
     }
 
-    /** The HTTP client of Java 17 and 21 does not report a body that ends early. */
     @Override
     public byte[] get(String name) throws IOException {
-        return call("GetObject", s3 -> {
-            ResponseBytes<GetObjectResponse> file =
-                    s3.getObjectAsBytes(request -> request.bucket(url.bucket()).key(prefix + name));
-            byte[] bytes = file.asByteArrayUnsafe();
-            Long sizeBytes = file.response().contentLength();
-            if (sizeBytes != null && sizeBytes != bytes.length) {
-                throw new TransientTargetException(
-                        "the download of " + name + " has ended after " + bytes.length + " of " + sizeBytes + " bytes",
-                        false);
-            }
-            return bytes;
-        });
+        GetObjectRequest request = GetObjectRequest.builder()
+                .bucket(url.bucket())
+                .key(prefix + name)
+                .build();
+        return call("GetObject", s3 -> s3.getObjectAsBytes(request).asByteArrayUnsafe());
     }
 
     private ListObjectsV2Response fetchPage(ListObjectsV2Request request) throws IOException {
