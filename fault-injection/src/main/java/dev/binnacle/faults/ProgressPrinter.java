@@ -27,10 +27,7 @@ final class ProgressPrinter {
         thread.setDaemon(true);
     }
 
-    /**
-     * Reads the target of the standard output from /proc, since {@code System.console()} behaves differently in
-     * different JDK releases.
-     */
+    /** Reads the target of the output from /proc, since {@code System.console()} also needs a terminal as input. */
     private static boolean isTerminal() {
         try {
             String output = Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString();

@@ -28,8 +28,8 @@ public record Shape(String function, Object key, Object argument, Object result,
         result = Objects.requireNonNullElse(result, Nil.NIL);
     }
 
-    // Not the generated methods: they are linked at their first call, which takes 20 ms of a check of 40 ms and cannot
-    // be stored in the archive of classes (JDK 17).
+    // Not the generated methods: they are linked at their first call, which takes 20 ms of a check of 40 ms, also with
+    // an ahead-of-time cache.
     @Override
     public boolean equals(Object other) {
         return other instanceof Shape that

@@ -33,7 +33,7 @@ public final class GoDuration {
         return isWhole ? Optional.of(isNegative ? -totalNs : totalNs) : Optional.empty();
     }
 
-    /** Whole numbers need no {@link BigDecimal}, whose first use takes 25 ms on JDK 25. */
+    /** Whole numbers need no {@link BigDecimal}, whose first use takes 25 ms. */
     private static long multiply(String number, long unitNs) {
         return number.contains(".")
                 ? new BigDecimal(number)

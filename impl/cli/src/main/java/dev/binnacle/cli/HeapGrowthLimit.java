@@ -6,7 +6,7 @@ import java.util.TimerTask;
 import java.util.function.LongSupplier;
 
 /**
- * Starts full collections, so that the heap follows what the process needs. The serial collector of JDK 25 starts none
+ * Starts full collections, so that the heap follows what the process needs. The serial collector starts none
  * while the heap can still grow, so a member or a restore would fill half of the machine's memory with garbage.
  *
  * <p>A full collection stops all requests for a tenth of a second or more. So it waits until the member is idle. Under

@@ -114,8 +114,7 @@ public final class ConnectionOptions {
         return new TlsFiles(null, pair, trust, TlsProtocols.DEFAULT);
     }
 
-    @SuppressWarnings(
-            "SystemConsoleNull") // it is null without a terminal up to JDK 21; later, readPassword returns null
+    @SuppressWarnings("SystemConsoleNull") // the check is wrong: without a terminal there is no console
     private static String askPassword(String name) throws IOException {
         Console console = System.console();
         char[] typed = console == null ? null : console.readPassword("Password of %s: ", name);

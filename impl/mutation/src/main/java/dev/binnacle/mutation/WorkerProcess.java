@@ -76,7 +76,7 @@ public final class WorkerProcess implements CheckExecutor, AutoCloseable {
         try {
             define(replaced);
         } catch (IOException e) {
-            reset(); // JDK 17 can crash when it replaces a class with nested classes for the second time
+            reset(); // HotSpot can crash when it replaces a class with nested classes for the second time
             define(replaced);
         }
         Optional<String[]> answer =

@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 final class CipherSuites {
     private static final Logger LOG = LoggerFactory.getLogger(CipherSuites.class);
 
-    /** Suites that etcd accepts and that some JDKs have removed. */
+    /** Suites that etcd accepts and that the JDK has removed or may have disabled. */
     private static final Pattern OLD = Pattern.compile("TLS_(RSA|ECDHE_RSA|ECDHE_ECDSA)_WITH_"
             + "((RC4_128|3DES_EDE_CBC|AES_128_CBC|AES_256_CBC)_SHA|AES_128_(CBC|GCM)_SHA256|AES_256_GCM_SHA384)");
 

@@ -46,7 +46,7 @@ public record TlsProtocols(TlsVersion minVersion, TlsVersion maxVersion, List<St
     }
 
     /**
-     * Newer JDKs disable the suites with RSA key exchange, which etcd uses if they are configured. Changes the whole
+     * The JDK disables the suites with RSA key exchange, which etcd uses if they are configured. Changes the whole
      * JVM, and must precede its first use of TLS.
      */
     public void permitConfiguredSuites() {

@@ -19,7 +19,7 @@ class StartupTest {
 
     /**
      * The first generated {@code equals} or {@code hashCode} of a record takes 20 ms to link, half of such a check. An
-     * archive of classes does not shorten it on JDK 17; lambdas take a few ms with it.
+     * ahead-of-time cache does not shorten it.
      */
     @ParameterizedTest
     @CsvSource({

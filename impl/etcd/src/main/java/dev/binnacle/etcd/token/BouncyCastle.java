@@ -6,8 +6,8 @@ import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.jose4j.jca.ProviderContext;
 
 /**
- * Bouncy Castle for signatures on elliptic curves. It verifies ES256 about ten times faster than JDK 17, and tokens are
- * verified on the event loop.
+ * Bouncy Castle for signatures on elliptic curves. Tokens are verified on the event loop, and the JDK needs about three
+ * times as long for ECDSA, and nine times as long for Ed25519. Our build of the Corretto provider runs only on Linux.
  */
 final class BouncyCastle {
     static final Provider PROVIDER = new BouncyCastleProvider();

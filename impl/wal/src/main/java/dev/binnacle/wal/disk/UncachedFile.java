@@ -20,7 +20,8 @@ final class UncachedFile implements WalStorage.StorageFile {
     private final FileChannel channel;
     private final int blockBytes;
 
-    // With a buffer on the heap, JDK 17 would put an aligned one into the thread's cache, and later fail to free it.
+    // For a buffer on the heap, the JDK would look for an aligned one in the thread's cache, and leak each one that it
+    // finds unaligned (sun.nio.ch.Util.getTemporaryAlignedDirectBuffer).
     private final ByteBuffer memory;
     private final ByteBuffer blocks;
     private boolean isClosed;
