@@ -27,7 +27,8 @@ final class ConcurrentRequests {
         for (String member : members) {
             for (int i = 0; i < THREADS_PER_MEMBER; i++) {
                 requests.failures.add(CompletableFuture.supplyAsync(
-                        () -> requests.repeat(member, request), task -> new Thread(task, "fault-" + member).start()));
+                        () -> requests.repeat(member, request),
+                        Thread.ofVirtual().name("fault-" + member)::start));
             }
         }
         return requests;

@@ -72,9 +72,7 @@ public final class Shell {
 
     private static <T> Future<T> inBackground(Callable<T> work) {
         FutureTask<T> task = new FutureTask<>(work);
-        Thread thread = new Thread(task, "shell");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().daemon().name("shell").start(task);
         return task;
     }
 

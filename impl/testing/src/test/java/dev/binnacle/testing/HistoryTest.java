@@ -34,8 +34,6 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -119,39 +117,35 @@ class HistoryTest {
 
     @Test
     void concurrent_clients_that_lose_responses_cause_no_false_violation() {
-        ExecutorService threads = Executors.newFixedThreadPool(3);
         try (EtcdCluster etcd = EtcdCluster.ofMembers(1).withSeed(1)) {
             EtcdMember member = etcd.leader();
             member.drop(0.05);
 
             Stream.of("a", "b", "c")
-                    .map(value -> CompletableFuture.runAsync(() -> writeAndRead(clients.of(member), value), threads))
+                    .map(value -> CompletableFuture.runAsync(
+                            () -> writeAndRead(clients.of(member), value), Thread::startVirtualThread))
                     .toList()
                     .forEach(CompletableFuture::join);
 
             assertThat(etcd.history().requests()).anyMatch(request -> request.connection() > 3);
             etcd.history().verify();
-        } finally {
-            threads.shutdownNow();
         }
     }
 
     @Test
     void rivals_for_a_lock_and_an_election_pass_without_any_other_request() {
-        ExecutorService threads = Executors.newFixedThreadPool(3);
         try (EtcdCluster etcd = EtcdCluster.ofMembers(3)) {
             etcd.leader();
 
             etcd.members().stream()
-                    .map(member -> CompletableFuture.runAsync(() -> takeTurns(clients.of(member)), threads))
+                    .map(member ->
+                            CompletableFuture.runAsync(() -> takeTurns(clients.of(member)), Thread::startVirtualThread))
                     .toList()
                     .forEach(CompletableFuture::join);
 
             assertThat(etcd.history().requests())
                     .noneMatch(request -> request.method().startsWith("KV/"));
             etcd.history().verify();
-        } finally {
-            threads.shutdownNow();
         }
     }
 

@@ -62,11 +62,8 @@ public final class OpenBackup implements AutoCloseable {
         target = url.open(
                 System.getenv(),
                 retryLimit.isZero() ? Retries.NONE : new ConsoleRetries(retryLimit, progress, clockMs, Thread::sleep));
-        threads = Executors.newFixedThreadPool(THREAD_COUNT, task -> {
-            Thread thread = new Thread(task, "backup-reader");
-            thread.setDaemon(true);
-            return thread;
-        });
+        threads = Executors.newFixedThreadPool(
+                THREAD_COUNT, Thread.ofPlatform().daemon().name("backup-reader").factory());
         options = new ReadOptions(threads, new ConsoleProgress(progress, clockMs));
     }
 

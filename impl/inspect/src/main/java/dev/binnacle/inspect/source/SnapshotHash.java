@@ -23,9 +23,7 @@ final class SnapshotHash {
 
     private SnapshotHash(Path file, long databaseBytes) {
         verification = new FutureTask<>(() -> isCorrect(file, databaseBytes));
-        Thread thread = new Thread(verification, "inspect-hash");
-        thread.setDaemon(true);
-        thread.start();
+        Thread.ofPlatform().daemon().name("inspect-hash").start(verification);
     }
 
     static boolean isAtEndOf(long fileBytes) {

@@ -26,10 +26,7 @@ final class WriteLoad {
         this.cluster = cluster;
         for (int i = 0; i < writerCount; i++) {
             int number = i;
-            Thread writer = new Thread(() -> write(number), "writer-" + number);
-            writer.setDaemon(true);
-            writers.add(writer);
-            writer.start();
+            writers.add(Thread.ofVirtual().name("writer-" + number).start(() -> write(number)));
         }
     }
 

@@ -120,8 +120,7 @@ class WithholdingStoreTest {
     }
 
     private List<String> passing(List<Omission> omissions, Map<String, Integer> counts, long limitMs) throws Exception {
-        ExecutorService threads = Executors.newFixedThreadPool(SESSIONS_AT_ONCE);
-        try {
+        try (ExecutorService threads = Executors.newFixedThreadPool(SESSIONS_AT_ONCE)) {
             List<Future<List<String>>> objections = threads.invokeAll(omissions.stream()
                     .<Callable<List<String>>>map(
                             omission -> () -> objections(omission, counts.getOrDefault(omission.kind(), 0), limitMs))
@@ -135,8 +134,6 @@ class WithholdingStoreTest {
                 }
             }
             return passing;
-        } finally {
-            threads.shutdownNow();
         }
     }
 

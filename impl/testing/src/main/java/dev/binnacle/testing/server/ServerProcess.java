@@ -29,9 +29,7 @@ public class ServerProcess extends RunningServer {
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
-        Thread reader = new Thread(this::readOutput, "output of " + process.pid());
-        reader.setDaemon(true);
-        reader.start();
+        Thread.ofPlatform().daemon().name("output of " + process.pid()).start(this::readOutput);
     }
 
     private void readOutput() {

@@ -47,14 +47,12 @@ public final class ClientSuite {
                 .collect(Collectors.groupingBy(Cases.Case::cluster))
                 .values()
                 .forEach(group -> groups.add(() -> run(setup, group)));
-        ExecutorService threads = Executors.newCachedThreadPool();
         int passedCount = 0;
-        try {
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
             for (Future<Integer> group : threads.invokeAll(groups)) {
                 passedCount += group.get();
             }
         } finally {
-            threads.shutdown();
             drivers.forEach(Driver::close);
         }
         System.out.printf(
