@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 final class RuntimeImage {
     /** The modules that a member uses; others would only enlarge the image. */
     private static final String MODULES = "java.base,java.logging,java.management,java.naming,java.xml,java.sql,"
-            + "java.compiler,java.security.jgss,jdk.unsupported,jdk.management,jdk.jfr,jdk.crypto.ec,jdk.zipfs,jdk.net,"
+            + "java.compiler,java.security.jgss,jdk.unsupported,jdk.management,jdk.jfr,jdk.zipfs,jdk.net,"
             + "jdk.compiler,jdk.xml.dom,java.desktop,java.instrument,jdk.attach,jdk.jcmd";
 
     private static final Pattern LIBRARY = Pattern.compile("(/[^ ]+\\.so[^ ]*) \\(0x");
