@@ -2,6 +2,7 @@ package dev.binnacle.faults.delay;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.binnacle.local.ProcessExit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ public final class SyncDelay {
                     .redirectErrorStream(true)
                     .start();
             String output = new String(probe.getInputStream().readAllBytes(), UTF_8).strip();
-            return probe.onExit().join().exitValue() == 0 ? "" : output + "; " + remedy;
+            return ProcessExit.await(probe) == 0 ? "" : output + "; " + remedy;
         } catch (IOException e) {
             return e.getMessage() + "; " + remedy;
         }

@@ -11,9 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -155,7 +152,7 @@ public final class ManagedProcess {
         isEndedByHarness |= process.isAlive();
         group.ifPresent(all -> all.kill(GROUP_KILL_TIMEOUT_MS));
         process.destroyForcibly();
-        process.onExit().join();
+        ProcessExit.await(process);
     }
 
     /** Sends SIGTERM, and SIGKILL after a time-out. */
@@ -168,9 +165,9 @@ public final class ManagedProcess {
         }
         process.destroy();
         try {
-            process.onExit().get(timeoutMs, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException | ExecutionException e) {
-            kill();
+            if (!ProcessExit.await(process, Duration.ofMillis(timeoutMs))) {
+                kill();
+            }
         } catch (InterruptedException e) {
             kill();
             Thread.currentThread().interrupt();

@@ -1,6 +1,7 @@
 package dev.binnacle.harness.cluster;
 
 import dev.binnacle.local.ManagedProcess;
+import dev.binnacle.local.ProcessExit;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -66,7 +67,7 @@ public final class ProcessSuspension implements Suspension {
 
     private void update() throws IOException {
         if (loop != null) {
-            loop.destroyForcibly().onExit().join();
+            ProcessExit.await(loop.destroyForcibly());
             loop = null;
         }
         if (!process.isAlive()) {

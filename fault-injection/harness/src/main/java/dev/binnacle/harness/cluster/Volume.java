@@ -1,5 +1,6 @@
 package dev.binnacle.harness.cluster;
 
+import dev.binnacle.local.ProcessExit;
 import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -127,7 +128,7 @@ public final class Volume {
     public void speedUp() {
         if (freezeLoop != null) {
             freezeLoop.destroy();
-            freezeLoop.onExit().join();
+            ProcessExit.await(freezeLoop);
             freezeLoop = null;
             Shell.succeeds("fsfreeze", "-u", directory.toString()); // fails if it is not frozen at this moment
         }

@@ -1,6 +1,7 @@
 package dev.binnacle.harness.host;
 
 import dev.binnacle.local.Directories;
+import dev.binnacle.local.ProcessExit;
 import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -180,7 +181,7 @@ public final class ClusterReservation implements AutoCloseable {
                 .forEach(process -> {
                     removed.add("process " + process.pid());
                     process.destroyForcibly();
-                    process.onExit().join();
+                    ProcessExit.await(process);
                 });
     }
 

@@ -1,5 +1,6 @@
 package dev.binnacle.harness.network;
 
+import dev.binnacle.local.ProcessExit;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -85,7 +86,7 @@ public final class PacketDaemon implements AutoCloseable {
     @Override
     public void close() {
         process.destroy();
-        process.onExit().join();
+        ProcessExit.await(process);
         program.toFile().delete();
     }
 }

@@ -1,6 +1,7 @@
 package dev.binnacle.testing.server;
 
 import dev.binnacle.local.ManagedProcess;
+import dev.binnacle.local.ProcessExit;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,7 +39,7 @@ public class ServerProcess extends RunningServer {
         } catch (IOException | UncheckedIOException e) {
             onLogLine("cannot read the rest of the output: " + e.getMessage());
         }
-        onExit(process.onExit().join().exitValue());
+        onExit(ProcessExit.await(process));
     }
 
     @Override
