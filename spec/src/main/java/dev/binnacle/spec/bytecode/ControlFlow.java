@@ -8,12 +8,17 @@ import static dev.binnacle.spec.smt.Exprs.equal;
 import static dev.binnacle.spec.smt.Exprs.less;
 import static dev.binnacle.spec.smt.Exprs.not;
 import static dev.binnacle.spec.smt.Exprs.number;
+import static dev.binnacle.spec.smt.Exprs.or;
 
 import dev.binnacle.spec.smt.Expr;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -87,16 +92,16 @@ final class ControlFlow {
         AbstractInsnNode instruction = method.instruction(position);
         int opcode = instruction.getOpcode();
         int next = (position + 1) * PLACES_PER_INSTRUCTION;
-        if (instruction instanceof JumpInsnNode jump) {
+        Optional<TypeSwitch> typeSwitch =
+                TypeSwitch.startingAt(instruction).or(() -> TypeSwitch.restartedBy(instruction));
+        if (typeSwitch.isPresent()) {
+            chooseCase(typeSwitch.get(), state, waiting);
+        } else if (instruction instanceof JumpInsnNode jump) {
             Expr isTaken = conditionOf(opcode, state);
             add(waiting, placeOf(jump.label), state.where(isTaken));
             add(waiting, next, state.where(not(isTaken)));
-        } else if (instruction instanceof TableSwitchInsnNode table) {
-            List<Integer> keys =
-                    IntStream.rangeClosed(table.min, table.max).boxed().toList();
-            branch(state, keys, table.labels, table.dflt, waiting);
-        } else if (instruction instanceof LookupSwitchInsnNode lookup) {
-            branch(state, lookup.keys, lookup.labels, lookup.dflt, waiting);
+        } else if (opcode == Opcodes.TABLESWITCH || opcode == Opcodes.LOOKUPSWITCH) {
+            branch(state, Targets.of(instruction), waiting);
         } else if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
             Value result = opcode == Opcodes.RETURN ? new Value.Nothing() : state.pop();
             state.stack.clear();
@@ -110,20 +115,88 @@ final class ControlFlow {
         }
     }
 
-    private void branch(
-            State state,
-            List<Integer> keys,
-            List<LabelNode> labels,
-            LabelNode otherwise,
-            NavigableMap<Integer, State> waiting) {
+    /** Where a tableswitch or a lookupswitch jumps. */
+    private record Targets(List<Integer> keys, List<LabelNode> labels, LabelNode otherwise) {
+        static Targets of(AbstractInsnNode instruction) {
+            if (instruction instanceof TableSwitchInsnNode table) {
+                return new Targets(
+                        IntStream.rangeClosed(table.min, table.max).boxed().toList(), table.labels, table.dflt);
+            }
+            var lookup = (LookupSwitchInsnNode) instruction;
+            return new Targets(lookup.keys, lookup.labels, lookup.dflt);
+        }
+
+        LabelNode labelOf(int key) {
+            return keys.contains(key) ? labels.get(keys.indexOf(key)) : otherwise;
+        }
+    }
+
+    private void branch(State state, Targets targets, NavigableMap<Integer, State> waiting) {
         Expr value = state.pop().expr();
         State rest = state;
-        for (int i = 0; i < keys.size(); i++) {
-            Expr isCase = equal(value, number(keys.get(i)));
-            add(waiting, placeOf(labels.get(i)), rest.where(isCase));
+        for (int key : targets.keys()) {
+            Expr isCase = equal(value, number(key));
+            add(waiting, placeOf(targets.labelOf(key)), rest.where(isCase));
             rest = rest.where(not(isCase));
         }
-        add(waiting, placeOf(otherwise), rest);
+        add(waiting, placeOf(targets.otherwise()), rest);
+    }
+
+    /**
+     * Executes the whole head of a switch with patterns. After a failed guard it does so in place of the jump to the
+     * head, so that each case is executed once, with all paths that lead to it.
+     */
+    private void chooseCase(TypeSwitch head, State state, NavigableMap<Integer, State> waiting) {
+        List<List<String>> labels = TypeSwitch.classesByLabel(head.call(), executor.program());
+        Value selector = state.variables.getOrDefault(head.selector().var, new Value.Nothing());
+        executor.restrictions().checkClassTest(selector, frame);
+        Expr restart = state.variables
+                .getOrDefault(head.restart().var, new Value.Nothing())
+                .expr();
+        if (!restart.isNumber() || restart.value() < 0 || restart.value() > labels.size()) {
+            throw frame.unknown("a switch with patterns that starts at an unknown label");
+        }
+        Heap heap = executor.heap();
+        Expr object = selector.expr();
+        Expr isNull = equal(object, ZERO);
+        List<String> possible =
+                executor.program().classesOf(((Value.Scalar) selector).type().getInternalName());
+        conditions.assume(state, or(isNull, heap.hasClass(object, possible)));
+        if (head.followsNullCheck()) {
+            conditions.assume(state, not(isNull)); // as for the receiver of a call
+            isNull = FALSE;
+        }
+        Targets targets = Targets.of(head.table());
+        enterCase(targets.labelOf(TypeSwitch.NULL_INDEX), state.where(isNull), waiting);
+        State present = state.where(not(isNull));
+        Map<LabelNode, List<String>> classesByCase = new LinkedHashMap<>();
+        for (String className : possible) {
+            int index = IntStream.range((int) restart.value(), labels.size())
+                    .filter(each -> labels.get(each).contains(className))
+                    .findFirst()
+                    .orElse(labels.size());
+            classesByCase
+                    .computeIfAbsent(targets.labelOf(index), _ -> new ArrayList<>())
+                    .add(className);
+        }
+        // The last case takes the rest, so that the paths of all cases visibly add up to the path before the switch.
+        List<LabelNode> cases = List.copyOf(classesByCase.keySet());
+        for (LabelNode label : cases) {
+            Expr isCase = label.equals(cases.getLast())
+                    ? TRUE
+                    : heap.hasClass(object, Objects.requireNonNull(classesByCase.get(label)));
+            enterCase(label, present.where(isCase), waiting);
+            present = present.where(not(isCase));
+        }
+    }
+
+    /** Before a failed guard lie only the cases that cannot match any more, and the compiler's MatchException. */
+    private void enterCase(LabelNode label, State state, NavigableMap<Integer, State> waiting) {
+        if (method.positionOf(label) > frame.position) {
+            add(waiting, placeOf(label), state);
+        } else if (!state.isImpossible()) {
+            conditions.prove(state, FALSE, "a later case of the switch matches", frame);
+        }
     }
 
     private int placeOf(LabelNode label) {

@@ -178,6 +178,8 @@ public final class Library {
             case "List.size" -> new Value.Scalar(sizeOf(list), Type.INT_TYPE);
             case "List.isEmpty" -> truth(equal(sizeOf(list), ZERO));
             case "List.get" -> get(list, arguments.get(1).expr(), state, frame);
+            case "List.getFirst" -> get(list, ZERO, state, frame);
+            case "List.getLast" -> get(list, minus(sizeOf(list), ONE), state, frame);
             case "List.iterator" -> heap.createCursor(state, list);
             case "List.stream" -> new Streams(executor, this).of(list, boundOf(sizeOf(list), state, frame));
             case "List.contains" -> truth(atMost(ZERO, indexOf(list, arguments.get(1), state, frame)));
@@ -292,14 +294,21 @@ public final class Library {
 
     /** Texts, lambdas, and the comparison of records. */
     Value call(InvokeDynamicInsnNode call, List<Value> arguments, State state) {
-        String factory = Program.simpleName(call.bsm.getOwner());
-        if (factory.equals("StringConcatFactory")) {
-            String recipe = call.bsmArgs[0].toString(); // control characters stand for the values
-            return exceptions.withText(heap.allocate(state, "java/lang/String"), recipe.replaceAll("\\p{Cntrl}", "_"));
-        } else if (factory.equals("LambdaMetafactory")) {
-            return new Value.Lambda((Handle) call.bsmArgs[1], arguments);
-        } else if (!factory.equals("ObjectMethods") || !call.name.equals("equals")) {
-            throw new UnknownCodeException("the dynamic call " + factory + "." + call.name);
+        return switch (Bootstrap.of(call)) {
+            case TEXT -> {
+                String recipe = call.bsmArgs[0].toString(); // control characters stand for the values
+                yield exceptions.withText(
+                        heap.allocate(state, "java/lang/String"), recipe.replaceAll("\\p{Cntrl}", "_"));
+            }
+            case LAMBDA -> new Value.Lambda((Handle) call.bsmArgs[1], arguments);
+            case RECORD_METHOD -> compareRecords(call, arguments, state);
+            case TYPE_SWITCH -> throw Bootstrap.unknown(call); // ControlFlow has not taken it for the head of a switch
+        };
+    }
+
+    private Value compareRecords(InvokeDynamicInsnNode call, List<Value> arguments, State state) {
+        if (!call.name.equals("equals")) {
+            throw Bootstrap.unknown(call);
         }
         String record = ((Type) call.bsmArgs[0]).getInternalName();
         if (!(arguments.get(1) instanceof Value.Scalar other)

@@ -31,7 +31,9 @@ public final class Method {
         this.node = node;
         this.instructions = node.instructions.toArray();
         for (int i = 0; i < instructions.length; i++) {
-            if (instructions[i] instanceof JumpInsnNode jump && positionOf(jump.label) <= i) {
+            if (instructions[i] instanceof JumpInsnNode jump
+                    && positionOf(jump.label) <= i
+                    && TypeSwitch.restartedBy(jump).isEmpty()) {
                 loopEnds.put(positionOf(jump.label), i);
             }
         }

@@ -4,12 +4,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.TypeInsnNode;
 import org.objectweb.asm.tree.VarInsnNode;
@@ -23,7 +25,8 @@ public final class Purity {
             + "|lang/(Math\\.(min|max)|Long\\.(valueOf|longValue|compareUnsigned|toHexString)"
             + "|String\\.format|\\w+\\.<init>)"
             + "|util/(Map\\.(of|getOrDefault)|TreeMap\\.<init>|Set\\.(of|contains)|Iterator\\.(hasNext|next)"
-            + "|Objects\\.requireNonNull|List\\.(of|copyOf|get|isEmpty|size|contains|stream|iterator)))");
+            + "|Objects\\.requireNonNull"
+            + "|List\\.(of|copyOf|get|getFirst|getLast|isEmpty|size|contains|stream|iterator)))");
 
     /** They change the object on which they are called, so the method itself must have created it. */
     private static final Pattern WRITES = Pattern.compile("java/(nio/ByteBuffer\\.put\\w*|util/Map\\.put)");
@@ -61,10 +64,21 @@ public final class Purity {
         } else if (instruction instanceof MethodInsnNode call && !writesOwnObject(method, call)) {
             checkCall(method, call.owner, call.name, call.desc);
         } else if (instruction instanceof InvokeDynamicInsnNode call) {
-            for (Object argument : call.bsmArgs) {
-                if (argument instanceof Handle target && target.getTag() != Opcodes.H_GETFIELD) {
-                    checkCall(method, target.getOwner(), target.getName(), target.getDesc());
-                }
+            checkDynamicCall(method, call);
+        } else if (instruction instanceof LdcInsnNode constant && constant.cst instanceof ConstantDynamic dynamic) {
+            throw new UnknownCodeException("the dynamic constant " + dynamic.getName());
+        }
+    }
+
+    private void checkDynamicCall(Method method, InvokeDynamicInsnNode call) {
+        if (Bootstrap.of(call) == Bootstrap.TYPE_SWITCH) {
+            TypeSwitch.classesByLabel(call, program);
+        }
+        for (Object argument : call.bsmArgs) {
+            if (argument instanceof Handle target && target.getTag() != Opcodes.H_GETFIELD) {
+                checkCall(method, target.getOwner(), target.getName(), target.getDesc());
+            } else if (argument instanceof ConstantDynamic dynamic) {
+                throw new UnknownCodeException("the dynamic constant " + dynamic.getName());
             }
         }
     }

@@ -2,6 +2,7 @@ package dev.binnacle.spec.bytecode;
 
 import static dev.binnacle.spec.smt.Exprs.number;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.raft.ConfigurationChange;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.objectweb.asm.Type;
 
@@ -88,6 +90,80 @@ class ExecutorTest {
             return sum;
         }
 
+        sealed interface Sign {}
+
+        record Plus(long value) implements Sign {}
+
+        record Minus(long value) implements Sign {}
+
+        record Zero() implements Sign {}
+
+        enum Other {
+            ONE,
+            TWO
+        }
+
+        private static Sign signOf(long value) {
+            return value > 0 ? new Plus(value) : value < 0 ? new Minus(0 - value) : new Zero();
+        }
+
+        static long guards(long a, long b, long c) {
+            return a
+                    + switch (signOf(a - b)) {
+                        case Plus plus when plus.value() > c -> 10;
+                        case Minus _, Zero _ when c > 3 -> 20;
+                        case Plus plus when plus.value() == c -> 30;
+                        case Minus minus -> 40 * minus.value();
+                        case Plus _, Zero _ -> 50;
+                    };
+        }
+
+        static long nulls(long a, long b, long c) {
+            return switch (c == 0 ? null : signOf(a - b)) {
+                case Zero _ when c > 2 -> 1;
+                case null -> 2;
+                case Plus plus -> 3 + plus.value();
+                default -> 0;
+            };
+        }
+
+        static long switchInLoop(long a, long b, long c) {
+            long sum = 0;
+            for (Sign sign : List.of(signOf(a - b), signOf(b - c), signOf(c - 2))) {
+                switch (sign) {
+                    case Plus plus
+                    when plus.value() > 2 -> {
+                        return sum + 100;
+                    }
+                    case Zero _ -> {
+                        continue;
+                    }
+                    case Plus _, Minus _ -> sum++;
+                }
+                sum *= 3;
+            }
+            return sum;
+        }
+
+        static long ends(long a, long b, long c) {
+            List<Long> part = List.of(a, b, c).subList(a < b ? 0 : 1, b < c ? 2 : 3);
+            return part.getFirst() * 10 + part.getLast();
+        }
+
+        static long enumPatterns(long a, long b, long c) {
+            return switch (a < b ? Other.ONE : Other.TWO) {
+                case Other _ when c > 0 -> 1;
+                default -> 2;
+            };
+        }
+
+        static long constantLabel(long a, long b, long c) {
+            return switch (a < b + c ? "one" : "two") {
+                case "one" -> 1;
+                case String _ -> 2;
+            };
+        }
+
         static long parse(long a, long b, long c) {
             return Long.parseLong("1") + a + b + c;
         }
@@ -99,13 +175,28 @@ class ExecutorTest {
             arguments.add(executor.heap().unknown("argument", Type.LONG_TYPE));
         }
         State state = new State(executor.heap());
-        Method method = Objects.requireNonNull(PROGRAM.method(Type.getInternalName(Samples.class), sample, "(JJJ)J"));
-        return executor.execute(new Frame(method, arguments, state, null), state)
+        return executor.execute(new Frame(methodOf(sample), arguments, state, null), state)
                 .expr();
     }
 
+    private static Method methodOf(String sample) {
+        return Objects.requireNonNull(PROGRAM.method(Type.getInternalName(Samples.class), sample, "(JJJ)J"));
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"majority", "votes", "queue", "log", "arrays", "members"})
+    @ValueSource(
+            strings = {
+                "majority",
+                "votes",
+                "queue",
+                "log",
+                "arrays",
+                "members",
+                "guards",
+                "nulls",
+                "switchInLoop",
+                "ends"
+            })
     void the_result_is_that_of_the_jvm(String sample) throws ReflectiveOperationException {
         List<Value> arguments = new ArrayList<>();
         Expr result = execute(sample, arguments);
@@ -128,6 +219,32 @@ class ExecutorTest {
     void a_method_of_the_jdk_that_it_does_not_know_is_an_error() {
         assertThatThrownBy(() -> execute("parse", new ArrayList<>()))
                 .hasMessageStartingWith("the call of Long.parseLong in Samples.parse(ExecutorTest.java:");
+    }
+
+    @Test
+    void a_failed_guard_is_no_loop() {
+        assertThat(methodOf("guards").loopCount()).isZero();
+        assertThat(methodOf("switchInLoop").loopCount()).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"guards", "nulls", "switchInLoop"})
+    void a_method_with_a_switch_over_sealed_types_can_be_left_out(String sample) {
+        assertThatCode(() -> Purity.check(PROGRAM, methodOf(sample))).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "enumPatterns, the dynamic call SwitchBootstraps.enumSwitch",
+        "constantLabel, a switch with patterns whose label is no class"
+    })
+    void any_other_switch_with_patterns_is_neither_executed_nor_left_out(String sample, String message) {
+        assertThatThrownBy(() -> execute(sample, new ArrayList<>()))
+                .isInstanceOf(UnknownCodeException.class)
+                .hasMessageStartingWith(message + " in Samples." + sample);
+        assertThatThrownBy(() -> Purity.check(PROGRAM, methodOf(sample)))
+                .isInstanceOf(UnknownCodeException.class)
+                .hasMessageStartingWith(message + " in Samples." + sample);
     }
 
     @Test

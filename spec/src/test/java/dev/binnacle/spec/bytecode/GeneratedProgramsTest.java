@@ -169,7 +169,7 @@ class GeneratedProgramsTest {
             "-g",
             "-proc:none",
             "--release",
-            "17",
+            "25",
             "-cp",
             directory.toString(),
             "-d",
