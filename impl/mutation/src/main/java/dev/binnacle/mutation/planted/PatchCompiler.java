@@ -75,7 +75,7 @@ final class PatchCompiler implements Closeable {
             originals.add(module.resolve("target/classes"));
             classPath.add(ProjectLayout.testClassPath(module));
         }
-        List<String> options = new ArrayList<>(List.of("-g", "-proc:none", "-source", "17", "-target", "17"));
+        List<String> options = new ArrayList<>(List.of("-g", "-proc:none", "-source", "25", "-target", "25"));
         options.addAll(List.of("-d", classes.toString(), "-cp", String.join(File.pathSeparator, classPath)));
         var errors = new StringWriter();
         var units = files.getJavaFileObjectsFromPaths(sources);
