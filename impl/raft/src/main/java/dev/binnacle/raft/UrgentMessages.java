@@ -13,18 +13,23 @@ public final class UrgentMessages {
 
     /** Returns the message to send ahead of {@code message}, or null if it can wait. */
     public static @Nullable Message aheadOf(Message message) {
-        if (message instanceof Message.AppendRequest request
-                && request.entries().isEmpty()) {
+        return switch (message) {
             // The follower would reject the heartbeat itself, because it lacks the entries before it. Index 0 matches
             // every log, as in the heartbeats during a snapshot. The follower commits only what it knows to match.
-            return new Message.AppendRequest(
-                    request.header(), 0, 0, List.of(), request.commitIndex(), request.readRound());
-        }
-        boolean isUrgent = message instanceof Message.VoteRequest
-                || message instanceof Message.VoteReply
-                || message instanceof Message.ReadIndexRequest
-                || message instanceof Message.ReadIndexReply
-                || (message instanceof Message.AppendReply reply && reply.isAccepted());
-        return isUrgent ? message : null;
+            case Message.AppendRequest request
+            when request.entries().isEmpty() ->
+                new Message.AppendRequest(
+                        request.header(), 0, 0, List.of(), request.commitIndex(), request.readRound());
+            case Message.AppendReply reply -> reply.isAccepted() ? message : null;
+            case Message.VoteRequest _, Message.VoteReply _, Message.ReadIndexRequest _, Message.ReadIndexReply _ ->
+                message;
+            case Message.AppendRequest _,
+                    Message.SnapshotChunk _,
+                    Message.SnapshotReply _,
+                    Message.AckedIndexNotice _,
+                    Message.TimeoutNow _,
+                    Message.ForwardedProposals _,
+                    Message.ForwardedChange _ -> null;
+        };
     }
 }

@@ -66,9 +66,7 @@ public final class RaftCore implements Consensus, Input.Handler {
     private static void checkRestart(
             RaftConfig config, HardState hardState, SnapshotMeta snapshot, List<Entry> entries, long appliedIndex) {
         long lastIndex = snapshot.index() + entries.size();
-        long lastTerm = entries.isEmpty()
-                ? snapshot.term()
-                : entries.get(entries.size() - 1).term();
+        long lastTerm = entries.isEmpty() ? snapshot.term() : entries.getLast().term();
         if (config.memberId() == HardState.NONE) {
             throw new IllegalArgumentException("a member id is not zero");
         }
@@ -160,11 +158,18 @@ public final class RaftCore implements Consensus, Input.Handler {
 
     /** These messages come only from the leader of their term. */
     private static long leaderOf(Message message) {
-        boolean isFromLeader = message instanceof Message.AppendRequest
-                || message instanceof Message.SnapshotChunk
-                || message instanceof Message.AckedIndexNotice
-                || message instanceof Message.TimeoutNow;
-        return isFromLeader ? message.from() : HardState.NONE;
+        return switch (message) {
+            case Message.AppendRequest _, Message.SnapshotChunk _, Message.AckedIndexNotice _, Message.TimeoutNow _ ->
+                message.from();
+            case Message.VoteRequest _,
+                    Message.VoteReply _,
+                    Message.AppendReply _,
+                    Message.SnapshotReply _,
+                    Message.ForwardedProposals _,
+                    Message.ForwardedChange _,
+                    Message.ReadIndexRequest _,
+                    Message.ReadIndexReply _ -> HardState.NONE;
+        };
     }
 
     /**
@@ -174,15 +179,19 @@ public final class RaftCore implements Consensus, Input.Handler {
      * used.
      */
     private void onOlderTerm(Message message) {
-        if (message instanceof Message.VoteRequest request) {
-            node.voteHandler().reject(request);
-        } else if (message instanceof Message.AppendRequest || message instanceof Message.SnapshotChunk) {
-            node.send(new Message.AppendReply(node.headerTo(message.from()), false, 0, 0, 0, 0));
-        } else if (message instanceof Message.ForwardedProposals forwarded) {
+        switch (message) {
+            case Message.VoteRequest request -> node.voteHandler().reject(request);
+            case Message.AppendRequest _, Message.SnapshotChunk _ ->
+                node.send(new Message.AppendReply(node.headerTo(message.from()), false, 0, 0, 0, 0));
             // A former leader passes them on. Each further message has a higher term, so they cannot circulate.
-            node.role().propose(forwarded.payloads());
-        } else if (message instanceof Message.ForwardedChange || message instanceof Message.VoteReply) {
-            message.deliver(node.role());
+            case Message.ForwardedProposals forwarded -> node.role().propose(forwarded.payloads());
+            case Message.ForwardedChange _, Message.VoteReply _ -> message.deliver(node.role());
+            case Message.AppendReply _,
+                    Message.SnapshotReply _,
+                    Message.AckedIndexNotice _,
+                    Message.TimeoutNow _,
+                    Message.ReadIndexRequest _,
+                    Message.ReadIndexReply _ -> {}
         }
     }
 

@@ -77,64 +77,76 @@ final class SteppedCore {
     }
 
     private void onOutput(Output output, Queue<Input> inputs, List<String> lines) {
-        if (output instanceof Output.Persist persist) {
-            lastPersistId = persist.persistId();
-            if (!isDiskPaused) {
-                inputs.add(new Input.Persisted(lastPersistId));
+        switch (output) {
+            case Output.Persist persist -> {
+                lastPersistId = persist.persistId();
+                if (!isDiskPaused) {
+                    inputs.add(new Input.Persisted(lastPersistId));
+                }
             }
-        } else if (output instanceof Output.Apply apply) {
-            inputs.add(new Input.Applied(
-                    apply.entries().get(apply.entries().size() - 1).index()));
-        } else if (output instanceof Output.Send send) {
-            long to = send.message().to();
-            if (to != 3 || showsThird) {
-                lines.add(describe(send.message()) + (to == 2 ? "" : " to " + to));
+            case Output.Apply(var entries) ->
+                inputs.add(new Input.Applied(entries.getLast().index()));
+            case Output.Send(var message) -> {
+                long to = message.to();
+                if (to != 3 || showsThird) {
+                    lines.add(describe(message) + (to == 2 ? "" : " to " + to));
+                }
             }
-        } else if (!(output instanceof Output.MembershipChanged)) {
-            lines.add(describe(output));
+            case Output.MembershipChanged _ -> {}
+            case Output.ServeRead _,
+                    Output.ReadFailed _,
+                    Output.ProposalsDropped _,
+                    Output.ChangeDropped _,
+                    Output.Transition _,
+                    Output.ReadEntries _,
+                    Output.ReadSnapshotChunk _,
+                    Output.StoreSnapshotChunk _,
+                    Output.RestoreSnapshot _,
+                    Output.LogLost _,
+                    Output.ImpossibleMessage _ -> lines.add(describe(output));
         }
     }
 
     private static String describe(Output output) {
-        if (output instanceof Output.Transition transition) {
-            return transition.to() + (transition.leaderId() == 0 ? "" : " of " + transition.leaderId());
-        } else if (output instanceof Output.ReadEntries read) {
-            return "read entries " + read.fromIndex() + ".." + read.throughIndex();
-        } else if (output instanceof Output.ReadSnapshotChunk read) {
-            return "read chunk " + read.snapshotIndex() + "@" + read.offset();
-        } else if (output instanceof Output.StoreSnapshotChunk store) {
-            return "store chunk " + store.meta().index() + "@" + store.offset();
-        } else if (output instanceof Output.RestoreSnapshot restore) {
-            return "restore " + restore.meta().index();
-        } else if (output instanceof Output.ProposalsDropped dropped) {
-            return dropped.payloads().size() + " dropped: " + dropped.reason();
-        } else if (output instanceof Output.ChangeDropped dropped) {
-            return "change dropped: " + dropped.reason();
-        } else if (output instanceof Output.ServeRead read) {
-            return "serve " + read.readId() + " at " + read.index();
-        } else if (output instanceof Output.ReadFailed read) {
-            return "fail " + read.readId() + ": " + read.reason();
-        }
-        return output.toString();
+        return switch (output) {
+            case Output.Transition transition ->
+                transition.to() + (transition.leaderId() == 0 ? "" : " of " + transition.leaderId());
+            case Output.ReadEntries read -> "read entries " + read.fromIndex() + ".." + read.throughIndex();
+            case Output.ReadSnapshotChunk read -> "read chunk " + read.snapshotIndex() + "@" + read.offset();
+            case Output.StoreSnapshotChunk store ->
+                "store chunk " + store.meta().index() + "@" + store.offset();
+            case Output.RestoreSnapshot restore -> "restore " + restore.meta().index();
+            case Output.ProposalsDropped dropped -> dropped.payloads().size() + " dropped: " + dropped.reason();
+            case Output.ChangeDropped dropped -> "change dropped: " + dropped.reason();
+            case Output.ServeRead read -> "serve " + read.readId() + " at " + read.index();
+            case Output.ReadFailed read -> "fail " + read.readId() + ": " + read.reason();
+            case Output.Persist _,
+                    Output.Send _,
+                    Output.Apply _,
+                    Output.MembershipChanged _,
+                    Output.LogLost _,
+                    Output.ImpossibleMessage _ -> output.toString();
+        };
     }
 
     private static String describe(Message message) {
-        if (message instanceof Message.AppendRequest request) {
-            return "append " + request.previousIndex() + "+" + request.entries().size();
-        } else if (message instanceof Message.AppendReply reply) {
-            return (reply.isAccepted() ? "accept " : "reject ") + reply.index();
-        } else if (message instanceof Message.SnapshotChunk chunk) {
-            return "chunk " + chunk.meta().index() + "@" + chunk.offset();
-        } else if (message instanceof Message.SnapshotReply reply) {
-            return reply.isRestored() ? "restored " + reply.snapshotIndex() : "stored " + reply.nextOffset();
-        } else if (message instanceof Message.VoteReply reply) {
-            return reply.isGranted() ? "grant" : "refuse";
-        } else if (message instanceof Message.ReadIndexReply reply) {
-            return "index " + reply.index() + " for " + reply.readId();
-        } else if (message instanceof Message.ForwardedProposals forwarded) {
-            return "forward " + forwarded.payloads().size();
-        }
-        return message.getClass().getSimpleName();
+        return switch (message) {
+            case Message.AppendRequest request ->
+                "append " + request.previousIndex() + "+" + request.entries().size();
+            case Message.AppendReply reply -> (reply.isAccepted() ? "accept " : "reject ") + reply.index();
+            case Message.SnapshotChunk chunk -> "chunk " + chunk.meta().index() + "@" + chunk.offset();
+            case Message.SnapshotReply reply ->
+                reply.isRestored() ? "restored " + reply.snapshotIndex() : "stored " + reply.nextOffset();
+            case Message.VoteReply reply -> reply.isGranted() ? "grant" : "refuse";
+            case Message.ReadIndexReply reply -> "index " + reply.index() + " for " + reply.readId();
+            case Message.ForwardedProposals forwarded ->
+                "forward " + forwarded.payloads().size();
+            case Message.VoteRequest _,
+                    Message.AckedIndexNotice _,
+                    Message.TimeoutNow _,
+                    Message.ForwardedChange _,
+                    Message.ReadIndexRequest _ -> message.getClass().getSimpleName();
+        };
     }
 
     List<String> receive(Message message) {
