@@ -19,7 +19,8 @@ class StartupTest {
 
     /**
      * The first generated {@code equals} or {@code hashCode} of a record takes 20 ms to link, half of such a check. An
-     * ahead-of-time cache does not shorten it.
+     * ahead-of-time cache does not shorten it. The first switch with patterns costs as much, so the code on the path of
+     * a check tests types with {@code instanceof}.
      */
     @ParameterizedTest
     @CsvSource({
@@ -28,7 +29,7 @@ class StartupTest {
         "violation/kv-append-lost.txt, 1",
         "linearizable/kv-appends.txt, 0"
     })
-    void a_small_log_is_checked_without_generated_record_methods(String file, int code)
+    void a_small_log_is_checked_without_generated_record_methods_or_switches(String file, int code)
             throws IOException, InterruptedException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         ProcessBuilder check = new ProcessBuilder(
@@ -48,7 +49,7 @@ class StartupTest {
 
         assertThat(process.waitFor()).as(output).isEqualTo(code);
         List<String> linked = output.lines()
-                .filter(line -> line.matches(".* java\\.lang\\.runtime\\.ObjectMethods .*"))
+                .filter(line -> line.matches(".* java\\.lang\\.runtime\\.(ObjectMethods|SwitchBootstraps) .*"))
                 .toList();
         assertThat(linked).isEmpty();
     }
