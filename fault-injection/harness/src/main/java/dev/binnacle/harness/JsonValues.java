@@ -33,36 +33,34 @@ final class JsonValues {
     private static void append(StringBuilder json, @Nullable Object value, int depth) {
         if (depth > DEPTH_MAX) {
             throw new AssertionError("cannot record a value that is nested more than " + DEPTH_MAX + " times");
-        } else if (value == null || value instanceof Boolean) {
-            json.append(value);
-        } else if (value instanceof Number number) {
-            boolean isFinite =
-                    !(value instanceof Double || value instanceof Float) || Double.isFinite(number.doubleValue());
-            json.append(isFinite ? number.toString() : "\"" + number + "\"");
-        } else if (value instanceof byte[] bytes) {
-            quote(json, new String(bytes, StandardCharsets.ISO_8859_1)); // keeps different bytes apart
-        } else if (value instanceof Enum<?> constant) {
-            quote(json, constant.name());
-        } else if (value instanceof CharSequence || value instanceof Character || value instanceof UUID) {
-            quote(json, value.toString());
-        } else if (value instanceof Optional<?> optional) {
-            append(json, optional.orElse(null), depth + 1);
-        } else if (value instanceof Map<?, ?> map) {
-            appendMap(json, map, depth);
-        } else if (value instanceof Record record) {
-            appendMap(json, componentsOf(record), depth);
-        } else if (value instanceof Collection<?> items) {
-            appendItems(json, items, depth);
-        } else if (value.getClass().isArray()) {
-            appendItems(
-                    json,
-                    IntStream.range(0, Array.getLength(value))
-                            .mapToObj(i -> Array.get(value, i))
-                            .toList(),
-                    depth);
-        } else {
-            throw new AssertionError("cannot record a value of the type "
-                    + value.getClass().getName() + "; turn it into a number, a text, a list, a map or a record");
+        }
+        switch (value) {
+            case null -> json.append("null");
+            case Boolean flag -> json.append(flag);
+            case Number number -> {
+                boolean isFinite =
+                        !(value instanceof Double || value instanceof Float) || Double.isFinite(number.doubleValue());
+                json.append(isFinite ? number.toString() : "\"" + number + "\"");
+            }
+            case byte[] bytes ->
+                quote(json, new String(bytes, StandardCharsets.ISO_8859_1)); // keeps different bytes apart
+            case Enum<?> constant -> quote(json, constant.name());
+            case CharSequence _, Character _, UUID _ -> quote(json, value.toString());
+            case Optional<?> optional -> append(json, optional.orElse(null), depth + 1);
+            case Map<?, ?> map -> appendMap(json, map, depth);
+            case Record record -> appendMap(json, componentsOf(record), depth);
+            case Collection<?> items -> appendItems(json, items, depth);
+            case Object _
+            when value.getClass().isArray() ->
+                appendItems(
+                        json,
+                        IntStream.range(0, Array.getLength(value))
+                                .mapToObj(i -> Array.get(value, i))
+                                .toList(),
+                        depth);
+            default ->
+                throw new AssertionError("cannot record a value of the type "
+                        + value.getClass().getName() + "; turn it into a number, a text, a list, a map or a record");
         }
     }
 

@@ -103,28 +103,25 @@ public final class MemberClient implements AutoCloseable {
     }
 
     private CallResult send(EtcdRequest request, long timeoutMs) {
-        if (request instanceof EtcdRequest.Range range) {
-            var response = keyValueStub(timeoutMs).range(WRITER.range(range));
-            return okResult(response.getHeader(), READER.response(response));
-        }
-        if (request instanceof EtcdRequest.Txn txn) {
-            return send(txn, timeoutMs);
-        }
-        if (request instanceof EtcdRequest.Grant grant) {
-            return grant(grant.lease(), 1, timeoutMs);
-        }
-        if (request instanceof EtcdRequest.Revoke revoke) {
-            LeaseRevokeResponse response = leaseStub(timeoutMs)
-                    .leaseRevoke(LeaseRevokeRequest.newBuilder()
-                            .setID(revoke.lease())
-                            .build());
-            return okResult(response.getHeader());
-        }
-        EtcdRequest.Compact compact = (EtcdRequest.Compact) request;
-        CompactionResponse response = keyValueStub(timeoutMs)
-                .compact(
-                        CompactionRequest.newBuilder().setRevision(compact.at()).build());
-        return okResult(response.getHeader());
+        return switch (request) {
+            case EtcdRequest.Range range -> {
+                var response = keyValueStub(timeoutMs).range(WRITER.range(range));
+                yield okResult(response.getHeader(), READER.response(response));
+            }
+            case EtcdRequest.Txn txn -> send(txn, timeoutMs);
+            case EtcdRequest.Grant grant -> grant(grant.lease(), 1, timeoutMs);
+            case EtcdRequest.Revoke(var lease) -> {
+                LeaseRevokeResponse response = leaseStub(timeoutMs)
+                        .leaseRevoke(
+                                LeaseRevokeRequest.newBuilder().setID(lease).build());
+                yield okResult(response.getHeader());
+            }
+            case EtcdRequest.Compact(var at) -> {
+                CompactionResponse response = keyValueStub(timeoutMs)
+                        .compact(CompactionRequest.newBuilder().setRevision(at).build());
+                yield okResult(response.getHeader());
+            }
+        };
     }
 
     /** A transaction with one operation and no condition is sent as a plain put or delete. */

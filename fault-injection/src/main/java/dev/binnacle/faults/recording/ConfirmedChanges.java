@@ -42,13 +42,17 @@ final class ConfirmedChanges {
         }
         List<EtcdRequest.Step> steps = response.succeeded() ? txn.success() : txn.failure();
         for (int index = 0; index < Math.min(steps.size(), response.results().size()); index++) {
-            if (steps.get(index) instanceof EtcdRequest.Put put) {
-                changes.add(new ConfirmedChange(
-                        put.key(), put.value(), response.revision(), call.callNs(), call.returnNs()));
-            } else if (steps.get(index) instanceof EtcdRequest.Delete delete) {
-                for (String key : deletedKeys(delete, response.results().get(index))) {
-                    changes.add(new ConfirmedChange(key, null, response.revision(), call.callNs(), call.returnNs()));
+            switch (steps.get(index)) {
+                case EtcdRequest.Put put ->
+                    changes.add(new ConfirmedChange(
+                            put.key(), put.value(), response.revision(), call.callNs(), call.returnNs()));
+                case EtcdRequest.Delete delete -> {
+                    for (String key : deletedKeys(delete, response.results().get(index))) {
+                        changes.add(
+                                new ConfirmedChange(key, null, response.revision(), call.callNs(), call.returnNs()));
+                    }
                 }
+                case EtcdRequest.Get _ -> {}
             }
         }
         while (changes.size() > CHANGES_MAX) {

@@ -28,30 +28,31 @@ final class HistoryJson {
     }
 
     static void addRequest(JsonObjectBuilder line, EtcdRequest request) {
-        if (request instanceof EtcdRequest.Range range) {
-            line.text("f", "range").text("key", range.key()).text("end", range.end());
-            addUnlessZero(line, "at", range.at());
-            addUnlessZero(line, "limit", range.limit());
-            line.flag("serializable", range.isSerializable());
-        } else if (request instanceof EtcdRequest.Txn txn && isSingle(txn)) {
-            step(line, txn.success().get(0));
-        } else if (request instanceof EtcdRequest.Txn txn) {
-            line.text("f", "txn")
-                    .list(
-                            "compare",
-                            txn.compares().stream().map(HistoryJson::compare).toList())
-                    .list(
-                            "success",
-                            txn.success().stream().map(HistoryJson::step).toList())
-                    .list(
-                            "failure",
-                            txn.failure().stream().map(HistoryJson::step).toList());
-        } else if (request instanceof EtcdRequest.Grant grant) {
-            line.text("f", "grant").number("lease", grant.lease());
-        } else if (request instanceof EtcdRequest.Revoke revoke) {
-            line.text("f", "revoke").number("lease", revoke.lease());
-        } else if (request instanceof EtcdRequest.Compact compact) {
-            line.text("f", "compact").number("at", compact.at());
+        switch (request) {
+            case EtcdRequest.Range range -> {
+                line.text("f", "range").text("key", range.key()).text("end", range.end());
+                addUnlessZero(line, "at", range.at());
+                addUnlessZero(line, "limit", range.limit());
+                line.flag("serializable", range.isSerializable());
+            }
+            case EtcdRequest.Txn txn
+            when isSingle(txn) -> step(line, txn.success().get(0));
+            case EtcdRequest.Txn txn ->
+                line.text("f", "txn")
+                        .list(
+                                "compare",
+                                txn.compares().stream()
+                                        .map(HistoryJson::compare)
+                                        .toList())
+                        .list(
+                                "success",
+                                txn.success().stream().map(HistoryJson::step).toList())
+                        .list(
+                                "failure",
+                                txn.failure().stream().map(HistoryJson::step).toList());
+            case EtcdRequest.Grant grant -> line.text("f", "grant").number("lease", grant.lease());
+            case EtcdRequest.Revoke revoke -> line.text("f", "revoke").number("lease", revoke.lease());
+            case EtcdRequest.Compact compact -> line.text("f", "compact").number("at", compact.at());
         }
     }
 
@@ -98,18 +99,21 @@ final class HistoryJson {
     }
 
     private static void step(JsonObjectBuilder line, EtcdRequest.Step step) {
-        if (step instanceof EtcdRequest.Put put) {
-            line.text("f", "put").text("key", put.key()).value("value", put.value());
-            addUnlessZero(line, "lease", put.lease());
-            line.flag("prevKv", put.wantsPrevious());
-        } else if (step instanceof EtcdRequest.Delete delete) {
-            line.text("f", "delete")
-                    .text("key", delete.key())
-                    .text("end", delete.end())
-                    .flag("prevKv", delete.wantsPrevious());
-        } else if (step instanceof EtcdRequest.Get get) {
-            line.text("f", "range").text("key", get.key()).text("end", get.end());
-            addUnlessZero(line, "limit", get.limit());
+        switch (step) {
+            case EtcdRequest.Put put -> {
+                line.text("f", "put").text("key", put.key()).value("value", put.value());
+                addUnlessZero(line, "lease", put.lease());
+                line.flag("prevKv", put.wantsPrevious());
+            }
+            case EtcdRequest.Delete delete ->
+                line.text("f", "delete")
+                        .text("key", delete.key())
+                        .text("end", delete.end())
+                        .flag("prevKv", delete.wantsPrevious());
+            case EtcdRequest.Get get -> {
+                line.text("f", "range").text("key", get.key()).text("end", get.end());
+                addUnlessZero(line, "limit", get.limit());
+            }
         }
     }
 

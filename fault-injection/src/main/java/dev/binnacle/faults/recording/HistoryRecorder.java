@@ -160,17 +160,17 @@ public final class HistoryRecorder implements AutoCloseable {
     }
 
     private static String requestKind(EtcdRequest request) {
-        if (request instanceof EtcdRequest.Range) {
-            return "range";
-        }
-        if (request instanceof EtcdRequest.Txn txn) {
-            boolean isPut = txn.compares().isEmpty()
-                    && txn.success().size() == 1
-                    && txn.failure().isEmpty()
-                    && txn.success().get(0) instanceof EtcdRequest.Put;
-            return isPut ? "put" : "txn";
-        }
-        return "other";
+        return switch (request) {
+            case EtcdRequest.Range _ -> "range";
+            case EtcdRequest.Txn txn -> {
+                boolean isPut = txn.compares().isEmpty()
+                        && txn.success().size() == 1
+                        && txn.failure().isEmpty()
+                        && txn.success().get(0) instanceof EtcdRequest.Put;
+                yield isPut ? "put" : "txn";
+            }
+            case EtcdRequest.Grant _, EtcdRequest.Revoke _, EtcdRequest.Compact _ -> "other";
+        };
     }
 
     private synchronized void write(String line) {

@@ -97,37 +97,35 @@ public final class RequestCoverage {
     }
 
     private static String kindOf(EtcdRequest request) {
-        if (request instanceof EtcdRequest.Range range) {
-            return (range.isSerializable() ? "serializable " : "")
-                    + (range.end().isEmpty() ? "read of a key" : "read of a range")
-                    + (range.at() > 0 ? " at a revision" : "");
-        }
-        if (request instanceof EtcdRequest.Txn txn) {
-            boolean isPlain = txn.compares().isEmpty()
-                    && txn.failure().isEmpty()
-                    && txn.success().size() == 1;
-            return txn.success().stream()
-                            .findFirst()
-                            .map(RequestCoverage::kindOfStep)
-                            .orElse("comparison")
-                    + (isPlain
-                            ? ""
-                            : txn.failure().isEmpty() ? " in a transaction with one branch" : " in a transaction");
-        }
-        if (request instanceof EtcdRequest.Compact) {
-            return "compaction";
-        }
-        return request instanceof EtcdRequest.Grant ? "grant of a lease" : "revocation of a lease";
+        return switch (request) {
+            case EtcdRequest.Range range ->
+                (range.isSerializable() ? "serializable " : "")
+                        + (range.end().isEmpty() ? "read of a key" : "read of a range")
+                        + (range.at() > 0 ? " at a revision" : "");
+            case EtcdRequest.Txn txn -> {
+                boolean isPlain = txn.compares().isEmpty()
+                        && txn.failure().isEmpty()
+                        && txn.success().size() == 1;
+                yield txn.success().stream()
+                                .findFirst()
+                                .map(RequestCoverage::kindOfStep)
+                                .orElse("comparison")
+                        + (isPlain
+                                ? ""
+                                : txn.failure().isEmpty() ? " in a transaction with one branch" : " in a transaction");
+            }
+            case EtcdRequest.Compact _ -> "compaction";
+            case EtcdRequest.Grant _ -> "grant of a lease";
+            case EtcdRequest.Revoke _ -> "revocation of a lease";
+        };
     }
 
     private static String kindOfStep(EtcdRequest.Step step) {
-        if (step instanceof EtcdRequest.Put put) {
-            return put.lease() == 0 ? "put" : "put with a lease";
-        }
-        if (step instanceof EtcdRequest.Delete delete) {
-            return delete.end().isEmpty() ? "deletion of a key" : "deletion of a range";
-        }
-        return "read";
+        return switch (step) {
+            case EtcdRequest.Put put -> put.lease() == 0 ? "put" : "put with a lease";
+            case EtcdRequest.Delete delete -> delete.end().isEmpty() ? "deletion of a key" : "deletion of a range";
+            case EtcdRequest.Get _ -> "read";
+        };
     }
 
     /** The number of confirmed requests of the workloads that stored a value. */

@@ -64,46 +64,31 @@ public record CallReader(ProtoReader reader, boolean areComparesSerializable) {
 
     /** Returns the message as one request of the model, if there is one. */
     public Optional<EtcdRequest> request(Message message) {
-        if (message instanceof RangeRequest range) {
-            return isDefined(range) ? Optional.of(range(range, range.getSerializable())) : Optional.empty();
-        }
-        if (message instanceof PutRequest put) {
-            return Optional.of(EtcdRequest.single(put(put)));
-        }
-        if (message instanceof DeleteRangeRequest delete) {
-            return Optional.of(EtcdRequest.single(delete(delete)));
-        }
-        if (message instanceof TxnRequest txn
-                && isDefined(txn)
-                && operations(txn).allMatch(CallReader::isStep)) {
-            return Optional.of(new EtcdRequest.Txn(
-                    compares(txn), steps(txn.getSuccessList()), steps(txn.getFailureList()), isSerializable(txn)));
-        }
-        if (message instanceof LeaseGrantRequest grant && grant.getID() != 0) {
-            return Optional.of(new EtcdRequest.Grant(grant.getID()));
-        }
-        if (message instanceof LeaseRevokeRequest revoke) {
-            return Optional.of(new EtcdRequest.Revoke(revoke.getID()));
-        }
-        return message instanceof CompactionRequest compaction && compaction.getRevision() > 0
-                ? Optional.of(new EtcdRequest.Compact(compaction.getRevision()))
-                : Optional.empty();
+        return switch (message) {
+            case RangeRequest range ->
+                isDefined(range) ? Optional.of(range(range, range.getSerializable())) : Optional.empty();
+            case PutRequest put -> Optional.of(EtcdRequest.single(put(put)));
+            case DeleteRangeRequest delete -> Optional.of(EtcdRequest.single(delete(delete)));
+            case TxnRequest txn
+            when isDefined(txn) && operations(txn).allMatch(CallReader::isStep) ->
+                Optional.of(new EtcdRequest.Txn(
+                        compares(txn), steps(txn.getSuccessList()), steps(txn.getFailureList()), isSerializable(txn)));
+            case LeaseGrantRequest grant when grant.getID() != 0 -> Optional.of(new EtcdRequest.Grant(grant.getID()));
+            case LeaseRevokeRequest revoke -> Optional.of(new EtcdRequest.Revoke(revoke.getID()));
+            case CompactionRequest compaction
+            when compaction.getRevision() > 0 -> Optional.of(new EtcdRequest.Compact(compaction.getRevision()));
+            default -> Optional.empty();
+        };
     }
 
     private EtcdResponse response(Message message) {
-        if (message instanceof RangeResponse range) {
-            return reader.response(range);
-        }
-        if (message instanceof PutResponse put) {
-            return reader.response(put);
-        }
-        if (message instanceof DeleteRangeResponse delete) {
-            return reader.response(delete);
-        }
-        return reader.response(
-                message instanceof LeaseRevokeResponse revoke
-                        ? revoke.getHeader()
-                        : ((CompactionResponse) message).getHeader());
+        return switch (message) {
+            case RangeResponse range -> reader.response(range);
+            case PutResponse put -> reader.response(put);
+            case DeleteRangeResponse delete -> reader.response(delete);
+            case LeaseRevokeResponse revoke -> reader.response(revoke.getHeader());
+            default -> reader.response(((CompactionResponse) message).getHeader());
+        };
     }
 
     private List<AnsweredRequest> answeredTxn(TxnRequest txn, TxnResponse answer) {

@@ -19,21 +19,14 @@ record JsonValue(Object value, int line) {
 
     /** The type of the value for messages. */
     String kind() {
-        if (value instanceof String) {
-            return "a string";
-        }
-        if (value instanceof Long) {
-            return "a whole number";
-        }
-        if (value instanceof Double) {
-            return "a number";
-        }
-        if (value instanceof Boolean) {
-            return "true or false";
-        }
-        if (value instanceof JsonNull) {
-            return "null";
-        }
-        return value instanceof Iterable ? "a list" : "an object";
+        return switch (value) {
+            case String _ -> "a string";
+            case Long _ -> "a whole number";
+            case Double _ -> "a number";
+            case Boolean _ -> "true or false";
+            case JsonNull _ -> "null";
+            case Iterable<?> _ -> "a list";
+            default -> "an object";
+        };
     }
 }

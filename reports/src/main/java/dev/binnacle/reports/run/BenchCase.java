@@ -56,15 +56,17 @@ public record BenchCase(String name, String operation, LoadKind load, long value
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("name", name);
         json.put("operation", operation);
-        if (load instanceof ClosedLoop closed) {
-            json.put("load", "closed");
-            json.put("connections", closed.connections());
-            json.put("streams", closed.streams());
-        } else if (load instanceof OpenLoop open) {
-            json.put("load", "open");
-            json.put("offeredPerSecond", open.offeredPerSecond());
-        } else {
-            json.put("load", "none");
+        switch (load) {
+            case ClosedLoop closed -> {
+                json.put("load", "closed");
+                json.put("connections", closed.connections());
+                json.put("streams", closed.streams());
+            }
+            case OpenLoop open -> {
+                json.put("load", "open");
+                json.put("offeredPerSecond", open.offeredPerSecond());
+            }
+            case BenchCase.NoLoad _ -> json.put("load", "none");
         }
         json.put("valueBytes", valueBytes);
         return json;

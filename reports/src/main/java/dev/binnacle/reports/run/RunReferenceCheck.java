@@ -37,11 +37,12 @@ final class RunReferenceCheck {
 
     TimelineSample sample(JsonObjectReader fields) throws MalformedFileException {
         TimelineSample sample = TimelineSample.read(fields);
-        if (sample instanceof TimelineSample.LeaderChange leader) {
-            member(fields, leader.member());
-        } else if (sample instanceof TimelineSample.Throughput throughput
-                && !workloads.contains(throughput.workload())) {
-            throw fields.error("run.json has no workload \"" + throughput.workload() + "\", only " + workloads);
+        switch (sample) {
+            case TimelineSample.LeaderChange leader -> member(fields, leader.member());
+            case TimelineSample.Throughput throughput
+            when !workloads.contains(throughput.workload()) ->
+                throw fields.error("run.json has no workload \"" + throughput.workload() + "\", only " + workloads);
+            case TimelineSample.Throughput _, TimelineSample.UnavailableWindow _ -> {}
         }
         return sample;
     }

@@ -51,36 +51,39 @@ final class Instructions {
     }
 
     void execute(AbstractInsnNode instruction, State state) {
-        if (instruction instanceof VarInsnNode variable) {
-            if (variable.getOpcode() <= Opcodes.ALOAD) {
-                state.push(state.variables.getOrDefault(variable.var, new Value.Nothing()));
-            } else {
-                state.variables.put(variable.var, state.pop());
+        switch (instruction) {
+            case VarInsnNode variable -> {
+                if (variable.getOpcode() <= Opcodes.ALOAD) {
+                    state.push(state.variables.getOrDefault(variable.var, new Value.Nothing()));
+                } else {
+                    state.variables.put(variable.var, state.pop());
+                }
             }
-        } else if (instruction instanceof IincInsnNode increment) {
-            Expr value = state.variables
-                    .getOrDefault(increment.var, new Value.Nothing())
-                    .expr();
-            state.variables.put(
-                    increment.var, new Value.Scalar(asInt(plus(value, number(increment.incr))), Type.INT_TYPE));
-        } else if (instruction instanceof FieldInsnNode field) {
-            access(field, state);
-        } else if (instruction instanceof MethodInsnNode call) {
-            int count = Type.getArgumentCount(call.desc) + (call.getOpcode() == Opcodes.INVOKESTATIC ? 0 : 1);
-            Value result = executor.invoke(call, state.pop(count), state, frame);
-            if (Type.getReturnType(call.desc).getSort() != Type.VOID) {
-                state.push(result);
+            case IincInsnNode increment -> {
+                Expr value = state.variables
+                        .getOrDefault(increment.var, new Value.Nothing())
+                        .expr();
+                state.variables.put(
+                        increment.var, new Value.Scalar(asInt(plus(value, number(increment.incr))), Type.INT_TYPE));
             }
-        } else if (instruction instanceof InvokeDynamicInsnNode call) {
-            state.push(executor.library().call(call, state.pop(Type.getArgumentCount(call.desc)), state));
-        } else if (instruction instanceof TypeInsnNode type) {
-            withType(type, state);
-        } else if (instruction instanceof LdcInsnNode constant) {
-            pushConstant(constant.cst, state);
-        } else if (instruction instanceof IntInsnNode operand) {
-            withOperand(operand, state);
-        } else if (instruction.getOpcode() >= 0) { // the others are labels and line numbers
-            withoutOperand(instruction.getOpcode(), state);
+            case FieldInsnNode field -> access(field, state);
+            case MethodInsnNode call -> {
+                int count = Type.getArgumentCount(call.desc) + (call.getOpcode() == Opcodes.INVOKESTATIC ? 0 : 1);
+                Value result = executor.invoke(call, state.pop(count), state, frame);
+                if (Type.getReturnType(call.desc).getSort() != Type.VOID) {
+                    state.push(result);
+                }
+            }
+            case InvokeDynamicInsnNode call ->
+                state.push(executor.library().call(call, state.pop(Type.getArgumentCount(call.desc)), state));
+            case TypeInsnNode type -> withType(type, state);
+            case LdcInsnNode constant -> pushConstant(constant.cst, state);
+            case IntInsnNode operand -> withOperand(operand, state);
+            default -> {
+                if (instruction.getOpcode() >= 0) { // the others are labels and line numbers
+                    withoutOperand(instruction.getOpcode(), state);
+                }
+            }
         }
     }
 

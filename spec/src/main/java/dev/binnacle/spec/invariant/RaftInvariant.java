@@ -166,20 +166,33 @@ final class RaftInvariant {
     void onSend(MemberView view, Message message) {
         MemberFacts member = member(view);
         int term = termOf(message.term());
-        if (message instanceof Message.VoteReply reply && reply.isGranted() && !reply.isPreVote()) {
-            monitor.add("voteReply", term, member.id, serverOf(reply.to()));
-        } else if (message instanceof Message.AppendReply reply && reply.isAccepted()) {
-            acknowledge(member, term, reply.index());
-        } else if (message instanceof Message.SnapshotReply reply && reply.isRestored()) {
-            acknowledge(member, term, reply.snapshotIndex());
-        } else if (message instanceof Message.AppendRequest request) {
-            Log log = leaderLog(member, term);
-            for (Entry entry : request.entries()) {
-                if (indexOf(entry.index()) > log.lastIndex()) {
-                    appendToLeaderLog(term, log, numberOf(entry, log.entries.get(log.lastIndex())));
+        switch (message) {
+            case Message.VoteReply reply
+            when reply.isGranted() && !reply.isPreVote() ->
+                monitor.add("voteReply", term, member.id, serverOf(reply.to()));
+            case Message.AppendReply reply when reply.isAccepted() -> acknowledge(member, term, reply.index());
+            case Message.SnapshotReply reply
+            when reply.isRestored() -> acknowledge(member, term, reply.snapshotIndex());
+            case Message.AppendRequest request -> {
+                Log log = leaderLog(member, term);
+                for (Entry entry : request.entries()) {
+                    if (indexOf(entry.index()) > log.lastIndex()) {
+                        appendToLeaderLog(term, log, numberOf(entry, log.entries.get(log.lastIndex())));
+                    }
                 }
+                choose(term, log, indexOf(request.commitIndex()));
             }
-            choose(term, log, indexOf(request.commitIndex()));
+            case Message.VoteRequest _,
+                    Message.VoteReply _,
+                    Message.AppendReply _,
+                    Message.SnapshotChunk _,
+                    Message.SnapshotReply _,
+                    Message.AckedIndexNotice _,
+                    Message.TimeoutNow _,
+                    Message.ForwardedProposals _,
+                    Message.ForwardedChange _,
+                    Message.ReadIndexRequest _,
+                    Message.ReadIndexReply _ -> {}
         }
     }
 

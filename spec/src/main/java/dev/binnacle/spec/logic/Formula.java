@@ -102,36 +102,27 @@ public sealed interface Formula {
 
     /** The formulas of which this one consists directly. */
     default List<Formula> parts() {
-        if (this instanceof And and) {
-            return and.parts();
-        } else if (this instanceof Or or) {
-            return or.parts();
-        } else if (this instanceof Not not) {
-            return List.of(not.part());
-        } else if (this instanceof Implies implies) {
-            return List.of(implies.premise(), implies.conclusion());
-        } else if (this instanceof Iff iff) {
-            return List.of(iff.left(), iff.right());
-        } else if (this instanceof Exists exists) {
-            return List.of(exists.body());
-        } else if (this instanceof ForAll forAll) {
-            return List.of(forAll.body());
-        }
-        return List.of();
+        return switch (this) {
+            case And and -> and.parts();
+            case Or or -> or.parts();
+            case Not(var part) -> List.of(part);
+            case Implies(var premise, var conclusion) -> List.of(premise, conclusion);
+            case Iff(var left, var right) -> List.of(left, right);
+            case Exists exists -> List.of(exists.body());
+            case ForAll forAll -> List.of(forAll.body());
+            case Equal _, Less _, AtMost _, Fact _ -> List.of();
+        };
     }
 
     /** The terms that are compared or related directly. */
     default List<Term> terms() {
-        if (this instanceof Equal equal) {
-            return List.of(equal.left(), equal.right());
-        } else if (this instanceof Less less) {
-            return List.of(less.left(), less.right());
-        } else if (this instanceof AtMost atMost) {
-            return List.of(atMost.left(), atMost.right());
-        } else if (this instanceof Fact fact) {
-            return fact.arguments();
-        }
-        return List.of();
+        return switch (this) {
+            case Equal(var left, var right) -> List.of(left, right);
+            case Less(var left, var right) -> List.of(left, right);
+            case AtMost(var left, var right) -> List.of(left, right);
+            case Fact fact -> fact.arguments();
+            case And _, Or _, Not _, Implies _, Iff _, Exists _, ForAll _ -> List.of();
+        };
     }
 
     /** The variables that this formula's quantifiers bind, not those of its parts. */
@@ -165,18 +156,17 @@ public sealed interface Formula {
 
     /** This formula with some free variables replaced by variables that it does not have. */
     default Formula replace(Map<Variable, Variable> by) {
-        if (this instanceof Equal equal) {
-            return new Equal(equal.left().replace(by), equal.right().replace(by));
-        } else if (this instanceof Less less) {
-            return new Less(less.left().replace(by), less.right().replace(by));
-        } else if (this instanceof AtMost atMost) {
-            return new AtMost(atMost.left().replace(by), atMost.right().replace(by));
-        } else if (this instanceof Fact fact) {
-            return new Fact(fact.relation(), Term.replaceAll(fact.arguments(), by));
-        }
-        Map<Variable, Variable> ofParts = new HashMap<>(by);
-        ofParts.keySet().removeAll(boundVariables());
-        return withParts(part -> part.replace(ofParts));
+        return switch (this) {
+            case Equal(var left, var right) -> new Equal(left.replace(by), right.replace(by));
+            case Less(var left, var right) -> new Less(left.replace(by), right.replace(by));
+            case AtMost(var left, var right) -> new AtMost(left.replace(by), right.replace(by));
+            case Fact fact -> new Fact(fact.relation(), Term.replaceAll(fact.arguments(), by));
+            case And _, Or _, Not _, Implies _, Iff _, Exists _, ForAll _ -> {
+                Map<Variable, Variable> ofParts = new HashMap<>(by);
+                ofParts.keySet().removeAll(boundVariables());
+                yield withParts(part -> part.replace(ofParts));
+            }
+        };
     }
 
     /** This formula with other names of relations. */
@@ -188,20 +178,16 @@ public sealed interface Formula {
 
     private Formula withParts(UnaryOperator<Formula> change) {
         List<Formula> parts = parts().stream().map(change).toList();
-        if (this instanceof And) {
-            return new And(parts);
-        } else if (this instanceof Or) {
-            return new Or(parts);
-        } else if (this instanceof Not) {
-            return new Not(parts.get(0));
-        } else if (this instanceof Implies) {
-            return new Implies(parts.get(0), parts.get(1));
-        } else if (this instanceof Iff) {
-            return new Iff(parts.get(0), parts.get(1));
-        } else if (this instanceof Exists) {
-            return new Exists(boundVariables(), parts.get(0));
-        }
-        return this instanceof ForAll ? new ForAll(boundVariables(), parts.get(0)) : this;
+        return switch (this) {
+            case And _ -> new And(parts);
+            case Or _ -> new Or(parts);
+            case Not _ -> new Not(parts.get(0));
+            case Implies _ -> new Implies(parts.get(0), parts.get(1));
+            case Iff _ -> new Iff(parts.get(0), parts.get(1));
+            case Exists _ -> new Exists(boundVariables(), parts.get(0));
+            case ForAll _ -> new ForAll(boundVariables(), parts.get(0));
+            case Equal _, Less _, AtMost _, Fact _ -> this;
+        };
     }
 
     /**
@@ -209,34 +195,36 @@ public sealed interface Formula {
      * stands only before facts and equations.
      */
     default Formula normalized(boolean isNegated) {
-        if (this instanceof Not not) {
-            return not.part().normalized(!isNegated);
-        } else if (this instanceof And || this instanceof Or) {
-            List<Formula> parts =
-                    parts().stream().map(part -> part.normalized(isNegated)).toList();
-            return this instanceof And == isNegated ? new Or(parts) : new And(parts);
-        } else if (this instanceof Implies implies) {
-            List<Formula> parts = List.of(
-                    implies.premise().normalized(!isNegated),
-                    implies.conclusion().normalized(isNegated));
-            return isNegated ? new And(parts) : new Or(parts);
-        } else if (this instanceof Iff iff) {
-            List<Formula> cases = new ArrayList<>();
-            for (boolean isLeftFalse : new boolean[] {false, true}) {
-                cases.add(new And(
-                        List.of(iff.left().normalized(isLeftFalse), iff.right().normalized(isLeftFalse != isNegated))));
+        return switch (this) {
+            case Not not -> not.part().normalized(!isNegated);
+            case And _, Or _ -> {
+                List<Formula> parts =
+                        parts().stream().map(part -> part.normalized(isNegated)).toList();
+                yield this instanceof And == isNegated ? new Or(parts) : new And(parts);
             }
-            return new Or(cases);
-        } else if (this instanceof Exists || this instanceof ForAll) {
-            Formula body = parts().get(0).normalized(isNegated);
-            return this instanceof Exists == isNegated
-                    ? new ForAll(boundVariables(), body)
-                    : new Exists(boundVariables(), body);
-        } else if (isNegated && this instanceof Less) {
-            return new AtMost(terms().get(1), terms().get(0));
-        } else if (isNegated && this instanceof AtMost) {
-            return new Less(terms().get(1), terms().get(0));
-        }
-        return isNegated ? new Not(this) : this;
+            case Implies implies -> {
+                List<Formula> parts = List.of(
+                        implies.premise().normalized(!isNegated),
+                        implies.conclusion().normalized(isNegated));
+                yield isNegated ? new And(parts) : new Or(parts);
+            }
+            case Iff iff -> {
+                List<Formula> cases = new ArrayList<>();
+                for (boolean isLeftFalse : new boolean[] {false, true}) {
+                    cases.add(new And(List.of(
+                            iff.left().normalized(isLeftFalse), iff.right().normalized(isLeftFalse != isNegated))));
+                }
+                yield new Or(cases);
+            }
+            case Exists _, ForAll _ -> {
+                Formula body = parts().get(0).normalized(isNegated);
+                yield this instanceof Exists == isNegated
+                        ? new ForAll(boundVariables(), body)
+                        : new Exists(boundVariables(), body);
+            }
+            case Less(var left, var right) -> isNegated ? new AtMost(right, left) : this;
+            case AtMost(var left, var right) -> isNegated ? new Less(right, left) : this;
+            case Equal _, Fact _ -> isNegated ? new Not(this) : this;
+        };
     }
 }

@@ -32,22 +32,21 @@ public sealed interface Term {
 
     /** Adds the variable in this term, if there is one. */
     default void addVariables(Collection<? super Variable> variables) {
-        if (this instanceof Variable variable) {
-            variables.add(variable);
-        } else if (this instanceof Application application) {
-            application.argument().addVariables(variables);
+        switch (this) {
+            case Variable variable -> variables.add(variable);
+            case Application application -> application.argument().addVariables(variables);
+            case Constant _ -> {}
         }
     }
 
     /** This term with some variables replaced. */
     default Term replace(Map<Variable, Variable> replacements) {
-        if (this instanceof Variable variable) {
-            return replacements.getOrDefault(variable, variable);
-        } else if (this instanceof Application application) {
-            return new Application(
-                    application.function(), application.argument().replace(replacements), application.sort());
-        }
-        return this;
+        return switch (this) {
+            case Variable variable -> replacements.getOrDefault(variable, variable);
+            case Application(var function, var argument, var sort) ->
+                new Application(function, argument.replace(replacements), sort);
+            case Constant _ -> this;
+        };
     }
 
     static List<Term> replaceAll(List<Term> terms, Map<Variable, Variable> replacements) {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,50 +98,54 @@ final class Grounder {
 
     /** The value of a formula as far as the world and the given values decide it; null if a fact decides it. */
     private @Nullable Boolean constantValue(Formula formula, Map<Variable, Integer> values) {
-        if (formula instanceof Formula.And || formula instanceof Formula.Or) {
-            boolean decisive = formula instanceof Formula.Or;
-            boolean isKnown = true;
-            for (Formula part : formula.parts()) {
-                Boolean value = constantValue(part, values);
-                if (value != null && value == decisive) {
-                    return decisive;
+        return switch (formula) {
+            case Formula.And _, Formula.Or _ -> {
+                boolean decisive = formula instanceof Formula.Or;
+                boolean isKnown = true;
+                for (Formula part : formula.parts()) {
+                    Boolean value = constantValue(part, values);
+                    if (value != null && value == decisive) {
+                        yield decisive;
+                    }
+                    isKnown &= value != null;
                 }
-                isKnown &= value != null;
+                yield isKnown ? !decisive : null;
             }
-            return isKnown ? !decisive : null;
-        } else if (formula instanceof Formula.Not not) {
-            Boolean value = constantValue(not.part(), values);
-            return value == null ? null : !value;
-        } else if (formula instanceof Formula.Implies implies) {
-            Boolean premise = constantValue(implies.premise(), values);
-            Boolean conclusion = constantValue(implies.conclusion(), values);
-            if (Boolean.FALSE.equals(premise) || Boolean.TRUE.equals(conclusion)) {
-                return true;
+            case Formula.Not not -> {
+                Boolean value = constantValue(not.part(), values);
+                yield value == null ? null : !value;
             }
-            return (premise == null || conclusion == null) ? null : (Boolean) false;
-        }
-        boolean isStatic = formula instanceof Formula.Equal
-                || formula instanceof Formula.Less
-                || formula instanceof Formula.AtMost
-                || (formula instanceof Formula.Fact fact
-                        && interpretation.vocabulary().fixed().containsKey(fact.relation()));
-        if (!isStatic) {
-            return null;
-        }
-        int[] columns = new int[formula.terms().size()];
+            case Formula.Implies implies -> {
+                Boolean premise = constantValue(implies.premise(), values);
+                Boolean conclusion = constantValue(implies.conclusion(), values);
+                if (Boolean.FALSE.equals(premise) || Boolean.TRUE.equals(conclusion)) {
+                    yield true;
+                }
+                yield (premise == null || conclusion == null) ? null : (Boolean) false;
+            }
+            case Formula.Equal _ -> constantValue(formula.terms(), values, columns -> columns[0] == columns[1]);
+            case Formula.Less _ -> constantValue(formula.terms(), values, columns -> columns[0] < columns[1]);
+            case Formula.AtMost _ -> constantValue(formula.terms(), values, columns -> columns[0] <= columns[1]);
+            case Formula.Fact(var relation, var arguments)
+            when interpretation.vocabulary().fixed().containsKey(relation) ->
+                constantValue(
+                        arguments,
+                        values,
+                        columns -> interpretation.facts(relation).contains(columns));
+            case Formula.Fact _, Formula.Iff _, Formula.Exists _, Formula.ForAll _ -> null;
+        };
+    }
+
+    private @Nullable Boolean constantValue(List<Term> terms, Map<Variable, Integer> values, Predicate<int[]> holds) {
+        int[] columns = new int[terms.size()];
         for (int i = 0; i < columns.length; i++) {
-            Integer value = valueOf(formula.terms().get(i), values);
+            Integer value = valueOf(terms.get(i), values);
             if (value == null) {
                 return null;
             }
             columns[i] = value;
         }
-        if (formula instanceof Formula.Fact fact) {
-            return interpretation.facts(fact.relation()).contains(columns);
-        } else if (formula instanceof Formula.Equal) {
-            return columns[0] == columns[1];
-        }
-        return formula instanceof Formula.Less ? columns[0] < columns[1] : columns[0] <= columns[1];
+        return holds.test(columns);
     }
 
     private @Nullable Integer valueOf(Term term, Map<Variable, Integer> values) {
@@ -157,25 +162,28 @@ final class Grounder {
         Boolean constant = constantValue(formula, values);
         if (constant != null) {
             return constant ? isTrue : isFalse;
-        } else if (formula.parts().isEmpty()) {
-            return groundLeaf(formula, values);
-        } else if (formula instanceof Formula.Exists || formula instanceof Formula.ForAll) {
-            boolean isForAll = formula instanceof Formula.ForAll;
-            List<BoolExpr> instances = new ArrayList<>();
-            Map<Variable, Integer> inner = new HashMap<>(values);
-            inner.keySet().removeAll(formula.boundVariables());
-            instantiate(formula.boundVariables(), formula.parts().get(0), inner, isForAll, instances);
-            return combine(instances, isForAll);
-        } else if (formula instanceof Formula.Iff iff) {
-            return context.mkIff(ground(iff.left(), values), ground(iff.right(), values));
-        } else if (formula instanceof Formula.Not not) {
-            return context.mkNot(ground(not.part(), values));
-        } else if (formula instanceof Formula.Implies implies) {
-            return context.mkImplies(ground(implies.premise(), values), ground(implies.conclusion(), values));
         }
-        List<BoolExpr> parts =
-                formula.parts().stream().map(part -> ground(part, values)).toList();
-        return combine(parts, formula instanceof Formula.And);
+        return switch (formula) {
+            case Formula.Exists _, Formula.ForAll _ -> {
+                boolean isForAll = formula instanceof Formula.ForAll;
+                List<BoolExpr> instances = new ArrayList<>();
+                Map<Variable, Integer> inner = new HashMap<>(values);
+                inner.keySet().removeAll(formula.boundVariables());
+                instantiate(formula.boundVariables(), formula.parts().get(0), inner, isForAll, instances);
+                yield combine(instances, isForAll);
+            }
+            case Formula.Iff(var left, var right) -> context.mkIff(ground(left, values), ground(right, values));
+            case Formula.Not(var part) -> context.mkNot(ground(part, values));
+            case Formula.Implies(var premise, var conclusion) ->
+                context.mkImplies(ground(premise, values), ground(conclusion, values));
+            case Formula.And _, Formula.Or _ ->
+                combine(
+                        formula.parts().stream()
+                                .map(part -> ground(part, values))
+                                .toList(),
+                        formula instanceof Formula.And);
+            case Formula.Equal _, Formula.Less _, Formula.AtMost _, Formula.Fact _ -> groundLeaf(formula, values);
+        };
     }
 
     /** A fact or comparison. If it has unknowns, it holds if it holds for the values that they have. */

@@ -89,36 +89,25 @@ final class SmtWriter {
     }
 
     String write(Formula formula) {
-        if (formula instanceof Formula.Exists exists) {
-            return quantified("exists", exists.variables(), write(exists.body()));
-        } else if (formula instanceof Formula.ForAll forAll) {
-            return quantified("forall", forAll.variables(), write(forAll.body()));
-        } else if (formula instanceof Formula.Less less) {
-            return "(not (" + ORDER + less.left().sort() + " " + less.right() + " " + less.left() + "))";
-        } else if (formula instanceof Formula.AtMost atMost) {
-            return "(" + ORDER + atMost.left().sort() + " " + atMost.left() + " " + atMost.right() + ")";
-        } else if (formula instanceof Formula.Equal equal) {
-            return "(= " + equal.left() + " " + equal.right() + ")";
-        } else if (formula instanceof Formula.Fact fact) {
-            return fact.arguments().stream()
-                    .map(Term::toString)
-                    .collect(Collectors.joining(" ", "(" + quoted(fact.relation()) + " ", ")"));
-        } else if (formula.parts().isEmpty()) {
-            return formula instanceof Formula.And ? "true" : "false";
-        }
-        return formula.parts().stream()
-                .map(this::write)
-                .collect(Collectors.joining(" ", "(" + connective(formula) + " ", ")"));
+        return switch (formula) {
+            case Formula.Exists exists -> quantified("exists", exists.variables(), write(exists.body()));
+            case Formula.ForAll forAll -> quantified("forall", forAll.variables(), write(forAll.body()));
+            case Formula.Less(var left, var right) -> "(not (" + ORDER + left.sort() + " " + right + " " + left + "))";
+            case Formula.AtMost(var left, var right) -> "(" + ORDER + left.sort() + " " + left + " " + right + ")";
+            case Formula.Equal(var left, var right) -> "(= " + left + " " + right + ")";
+            case Formula.Fact fact ->
+                fact.arguments().stream()
+                        .map(Term::toString)
+                        .collect(Collectors.joining(" ", "(" + quoted(fact.relation()) + " ", ")"));
+            case Formula.And(var parts) -> parts.isEmpty() ? "true" : connected("and", formula);
+            case Formula.Or(var parts) -> parts.isEmpty() ? "false" : connected("or", formula);
+            case Formula.Not _ -> connected("not", formula);
+            case Formula.Implies _ -> connected("=>", formula);
+            case Formula.Iff _ -> connected("=", formula);
+        };
     }
 
-    private static String connective(Formula formula) {
-        if (formula instanceof Formula.And) {
-            return "and";
-        } else if (formula instanceof Formula.Or) {
-            return "or";
-        } else if (formula instanceof Formula.Not) {
-            return "not";
-        }
-        return formula instanceof Formula.Implies ? "=>" : "=";
+    private String connected(String connective, Formula formula) {
+        return formula.parts().stream().map(this::write).collect(Collectors.joining(" ", "(" + connective + " ", ")"));
     }
 }

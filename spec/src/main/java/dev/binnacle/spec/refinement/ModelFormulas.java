@@ -58,43 +58,39 @@ final class ModelFormulas {
 
     Expr of(Formula formula, Scope scope) {
         List<Formula> parts = formula.parts();
-        if (formula instanceof Formula.Fact fact) {
-            return fact(fact, scope);
-        } else if (formula instanceof Formula.And) {
-            return and(parts.stream().map(part -> of(part, scope)).toList());
-        } else if (formula instanceof Formula.Or) {
-            return or(parts.stream().map(part -> of(part, scope)).toList());
-        } else if (formula instanceof Formula.Not) {
-            return not(of(parts.get(0), scope.signed(-1)));
-        } else if (formula instanceof Formula.Implies) {
-            return implies(of(parts.get(0), scope.signed(-1)), of(parts.get(1), scope));
-        } else if (formula instanceof Formula.Iff) {
-            return equal(of(parts.get(0), scope.signed(0)), of(parts.get(1), scope.signed(0)));
-        } else if (formula instanceof Formula.ForAll) {
-            return quantify(formula.boundVariables(), scope, inner -> of(parts.get(0), inner));
-        } else if (formula instanceof Formula.Exists) {
-            return not(quantify(formula.boundVariables(), scope, inner -> not(of(parts.get(0), inner))));
-        }
-        Expr left = of(formula.terms().get(0), scope);
-        Expr right = of(formula.terms().get(1), scope);
-        if (formula instanceof Formula.Equal) {
-            return equal(left, right);
-        }
-        return formula instanceof Formula.Less ? less(left, right) : atMost(left, right);
+        return switch (formula) {
+            case Formula.Fact fact -> fact(fact, scope);
+            case Formula.And _ ->
+                and(parts.stream().map(part -> of(part, scope)).toList());
+            case Formula.Or _ -> or(parts.stream().map(part -> of(part, scope)).toList());
+            case Formula.Not _ -> not(of(parts.get(0), scope.signed(-1)));
+            case Formula.Implies _ -> implies(of(parts.get(0), scope.signed(-1)), of(parts.get(1), scope));
+            case Formula.Iff _ -> equal(of(parts.get(0), scope.signed(0)), of(parts.get(1), scope.signed(0)));
+            case Formula.ForAll _ -> quantify(formula.boundVariables(), scope, inner -> of(parts.get(0), inner));
+            case Formula.Exists _ ->
+                not(quantify(formula.boundVariables(), scope, inner -> not(of(parts.get(0), inner))));
+            case Formula.Equal(var left, var right) -> equal(of(left, scope), of(right, scope));
+            case Formula.Less(var left, var right) -> less(of(left, scope), of(right, scope));
+            case Formula.AtMost(var left, var right) -> atMost(of(left, scope), of(right, scope));
+        };
     }
 
     Expr of(Term term, Scope scope) {
-        if (term instanceof Term.Application application) {
-            List<Value> argument = List.of(Evaluator.plain(of(application.argument(), scope)));
-            return evaluator.call(application.function(), argument, scope).expr();
-        } else if (term instanceof Term.Constant constant) {
-            return evaluator.call(constant.name(), List.of(), scope).expr();
-        }
-        Value value = scope.names().get(term.toString());
-        if (value == null) {
-            throw new IllegalArgumentException("the variable " + term + " of the model has no value");
-        }
-        return value.expr();
+        return switch (term) {
+            case Term.Application application -> {
+                List<Value> argument = List.of(Evaluator.plain(of(application.argument(), scope)));
+                yield evaluator.call(application.function(), argument, scope).expr();
+            }
+            case Term.Constant constant ->
+                evaluator.call(constant.name(), List.of(), scope).expr();
+            case Term.Variable _ -> {
+                Value value = scope.names().get(term.toString());
+                if (value == null) {
+                    throw new IllegalArgumentException("the variable " + term + " of the model has no value");
+                }
+                yield value.expr();
+            }
+        };
     }
 
     private Expr fact(Formula.Fact fact, Scope scope) {

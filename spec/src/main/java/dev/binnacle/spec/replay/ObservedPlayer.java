@@ -293,25 +293,32 @@ public final class ObservedPlayer {
     // ---- messages and results
 
     private void judge(Deed deed) {
-        if (deed instanceof Deed.RequestVote request) {
-            requestVote(request);
-        } else if (deed instanceof Deed.GrantVote vote) {
-            sendVote(vote);
-        } else if (deed instanceof Deed.SendEntries request) {
-            sendEntries(request);
-        } else if (deed instanceof Deed.Acknowledge ack) {
-            acknowledge(ack);
-        } else if (deed instanceof Deed.SendSnapshot snapshot) {
-            if (!member.has(snapshot.lastIndex(), snapshot.lastTerm())) {
-                throw member.forbidden(
-                        "sends a snapshot up to " + entry(snapshot.lastIndex(), snapshot.lastTerm()),
-                        "A snapshot ends with a committed entry.");
+        switch (deed) {
+            case Deed.RequestVote request -> requestVote(request);
+            case Deed.GrantVote vote -> sendVote(vote);
+            case Deed.SendEntries request -> sendEntries(request);
+            case Deed.Acknowledge ack -> acknowledge(ack);
+            case Deed.SendSnapshot snapshot -> {
+                if (!member.has(snapshot.lastIndex(), snapshot.lastTerm())) {
+                    throw member.forbidden(
+                            "sends a snapshot up to " + entry(snapshot.lastIndex(), snapshot.lastTerm()),
+                            "A snapshot ends with a committed entry.");
+                }
+                member.take("SendCommit", "n", member.at(snapshot.lastIndex()));
             }
-            member.take("SendCommit", "n", member.at(snapshot.lastIndex()));
-        } else if (deed instanceof Deed.Apply apply && member.at(apply.index()) > model.commitOf(server)) {
-            member.take("Apply", "i", member.at(apply.index()));
-        } else if (deed instanceof Deed.AnswerRead read) {
-            reads.answer(member, read);
+            case Deed.Apply apply
+            when member.at(apply.index()) > model.commitOf(server) ->
+                member.take("Apply", "i", member.at(apply.index()));
+            case Deed.AnswerRead read -> reads.answer(member, read);
+            case Deed.SendOther _,
+                    Deed.Apply _,
+                    Deed.Propose _,
+                    Deed.Hold _,
+                    Deed.Resume _,
+                    Deed.TakeSnapshot _,
+                    Deed.Receive _,
+                    Deed.BeginRead _,
+                    Deed.Use _ -> {}
         }
         boolean mayCarryCommit =
                 deed instanceof Deed.SendOther || deed instanceof Deed.RequestVote || deed instanceof Deed.GrantVote;

@@ -281,51 +281,64 @@ final class QueryCompiler {
     }
 
     private Value value(Term term) {
-        if (term instanceof Variable variable) {
-            int position = positionOf(variable);
-            return (interpretation, values) -> values[position];
-        } else if (term instanceof Term.Application application) {
-            String function = application.function();
-            Value argument = value(application.argument());
-            return (interpretation, values) ->
-                    interpretation.function(function).get(argument.of(interpretation, values));
-        }
-        return (interpretation, values) -> 0; // a constant
+        return switch (term) {
+            case Variable variable -> {
+                int position = positionOf(variable);
+                yield (interpretation, values) -> values[position];
+            }
+            case Term.Application application -> {
+                String function = application.function();
+                Value argument = value(application.argument());
+                yield (interpretation, values) ->
+                        interpretation.function(function).get(argument.of(interpretation, values));
+            }
+            case Term.Constant _ -> (interpretation, values) -> 0;
+        };
     }
 
     /** A test of a normalized formula whose free variables have values. */
     private Condition test(Formula formula, Set<Variable> known) {
-        if (formula instanceof Formula.And || formula instanceof Formula.Or) {
-            boolean isOr = formula instanceof Formula.Or;
-            Condition[] parts =
-                    formula.parts().stream().map(part -> test(part, known)).toArray(Condition[]::new);
-            return (interpretation, values) -> {
-                for (Condition part : parts) {
-                    if (part.test(interpretation, values) == isOr) {
-                        return isOr;
+        return switch (formula) {
+            case Formula.And _, Formula.Or _ -> {
+                boolean isOr = formula instanceof Formula.Or;
+                Condition[] parts =
+                        formula.parts().stream().map(part -> test(part, known)).toArray(Condition[]::new);
+                yield (interpretation, values) -> {
+                    for (Condition part : parts) {
+                        if (part.test(interpretation, values) == isOr) {
+                            return isOr;
+                        }
                     }
+                    return !isOr;
+                };
+            }
+            case Formula.Not not -> {
+                Condition part = test(not.part(), known);
+                yield (interpretation, values) -> !part.test(interpretation, values);
+            }
+            case Formula.Exists _, Formula.ForAll _ -> {
+                boolean isForAll = formula instanceof Formula.ForAll;
+                Query.Step search = plan(List.of(bodyOf(formula).normalized(isForAll)), known, List.of());
+                yield (interpretation, values) -> search.run(interpretation, values, found -> true) != isForAll;
+            }
+            case Formula.Fact fact -> {
+                int relation = Interpretation.numberOf(vocabulary, fact.relation());
+                Value[] columns = fact.arguments().stream().map(this::value).toArray(Value[]::new);
+                yield (interpretation, values) ->
+                        interpretation.facts(relation).contains(valuesOf(interpretation, columns, values));
+            }
+            case Formula.Implies _, Formula.Iff _ -> throw new IllegalArgumentException("not normalized: " + formula);
+            case Formula.Equal _, Formula.Less _, Formula.AtMost _ -> {
+                Value left = value(formula.terms().get(0));
+                Value right = value(formula.terms().get(1));
+                if (formula instanceof Formula.Equal) {
+                    yield (interpretation, values) ->
+                            left.of(interpretation, values) == right.of(interpretation, values);
                 }
-                return !isOr;
-            };
-        } else if (formula instanceof Formula.Not not) {
-            Condition part = test(not.part(), known);
-            return (interpretation, values) -> !part.test(interpretation, values);
-        } else if (formula instanceof Formula.Exists || formula instanceof Formula.ForAll) {
-            boolean isForAll = formula instanceof Formula.ForAll;
-            Query.Step search = plan(List.of(bodyOf(formula).normalized(isForAll)), known, List.of());
-            return (interpretation, values) -> search.run(interpretation, values, found -> true) != isForAll;
-        } else if (formula instanceof Formula.Fact fact) {
-            int relation = Interpretation.numberOf(vocabulary, fact.relation());
-            Value[] columns = fact.arguments().stream().map(this::value).toArray(Value[]::new);
-            return (interpretation, values) ->
-                    interpretation.facts(relation).contains(valuesOf(interpretation, columns, values));
-        }
-        Value left = value(formula.terms().get(0));
-        Value right = value(formula.terms().get(1));
-        if (formula instanceof Formula.Equal) {
-            return (interpretation, values) -> left.of(interpretation, values) == right.of(interpretation, values);
-        }
-        int gap = formula instanceof Formula.Less ? 1 : 0;
-        return (interpretation, values) -> left.of(interpretation, values) + gap <= right.of(interpretation, values);
+                int gap = formula instanceof Formula.Less ? 1 : 0;
+                yield (interpretation, values) ->
+                        left.of(interpretation, values) + gap <= right.of(interpretation, values);
+            }
+        };
     }
 }

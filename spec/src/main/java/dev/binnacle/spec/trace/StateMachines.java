@@ -117,14 +117,27 @@ public final class StateMachines {
 
     private void followInput(MemberStep step, LogTerms logBefore, Deed deed) {
         Machine machine = machineOf(step);
-        if (deed instanceof Deed.Resume resume) {
-            machine.index = resume.index();
-        } else if (deed instanceof Deed.Propose proposal) {
-            propose(step, logBefore, proposal.value());
-        } else if (deed instanceof Deed.Receive receipt && receipt.message() instanceof Deed.SendSnapshot snapshot) {
-            machine.snapshotIndex = Math.max(machine.snapshotIndex, snapshot.lastIndex());
-        } else if (deed instanceof Deed.Receive receipt && receipt.message() instanceof Deed.SendOther) {
-            machine.snapshotIndex = Math.max(machine.snapshotIndex, step.log().baseIndex()); // it may be a snapshot
+        switch (deed) {
+            case Deed.Resume(var index) -> machine.index = index;
+            case Deed.Propose(var value) -> propose(step, logBefore, value);
+            case Deed.Receive(var _, Deed.SendSnapshot snapshot) ->
+                machine.snapshotIndex = Math.max(machine.snapshotIndex, snapshot.lastIndex());
+            case Deed.Receive(var _, Deed.SendOther _) -> // it may be a snapshot
+                machine.snapshotIndex =
+                        Math.max(machine.snapshotIndex, step.log().baseIndex());
+            case Deed.RequestVote _,
+                    Deed.GrantVote _,
+                    Deed.SendEntries _,
+                    Deed.Acknowledge _,
+                    Deed.SendSnapshot _,
+                    Deed.SendOther _,
+                    Deed.Apply _,
+                    Deed.Hold _,
+                    Deed.TakeSnapshot _,
+                    Deed.Receive _,
+                    Deed.BeginRead _,
+                    Deed.AnswerRead _,
+                    Deed.Use _ -> {}
         }
     }
 

@@ -67,27 +67,26 @@ class QueryProperties {
         if (formula.boundVariables().isEmpty()) {
             formula.parts().forEach(part -> parts.add(holds(part, interpretation, values)));
         }
-        if (formula instanceof Formula.Exists || formula instanceof Formula.ForAll) {
-            boolean isForAll = formula instanceof Formula.ForAll;
-            return holdsForSome(formula, 0, interpretation, new HashMap<>(values), !isForAll) != isForAll;
-        } else if (formula instanceof Formula.And) {
-            return !parts.contains(false);
-        } else if (formula instanceof Formula.Or) {
-            return parts.contains(true);
-        } else if (formula instanceof Formula.Not) {
-            return !parts.get(0);
-        } else if (formula instanceof Formula.Implies) {
-            return !parts.get(0) || parts.get(1);
-        } else if (formula instanceof Formula.Iff) {
-            return parts.get(0).equals(parts.get(1));
-        }
-        int[] columns = formula.terms().stream()
-                .mapToInt(term -> Objects.requireNonNull(values.get(term)))
-                .toArray();
-        if (formula instanceof Formula.Fact fact) {
-            return interpretation.facts(fact.relation()).contains(columns);
-        }
-        return formula instanceof Formula.Less ? columns[0] < columns[1] : columns[0] == columns[1];
+        return switch (formula) {
+            case Formula.Exists _, Formula.ForAll _ -> {
+                boolean isForAll = formula instanceof Formula.ForAll;
+                yield holdsForSome(formula, 0, interpretation, new HashMap<>(values), !isForAll) != isForAll;
+            }
+            case Formula.And _ -> !parts.contains(false);
+            case Formula.Or _ -> parts.contains(true);
+            case Formula.Not _ -> !parts.get(0);
+            case Formula.Implies _ -> !parts.get(0) || parts.get(1);
+            case Formula.Iff _ -> parts.get(0).equals(parts.get(1));
+            case Formula.Equal _, Formula.Less _, Formula.AtMost _, Formula.Fact _ -> {
+                int[] columns = formula.terms().stream()
+                        .mapToInt(term -> Objects.requireNonNull(values.get(term)))
+                        .toArray();
+                if (formula instanceof Formula.Fact fact) {
+                    yield interpretation.facts(fact.relation()).contains(columns);
+                }
+                yield formula instanceof Formula.Less ? columns[0] < columns[1] : columns[0] == columns[1];
+            }
+        };
     }
 
     /** Whether the body has the given result for any values of the bound variables. */

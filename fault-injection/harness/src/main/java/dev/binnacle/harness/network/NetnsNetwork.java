@@ -131,26 +131,24 @@ public final class NetnsNetwork implements MemberNetwork, AutoCloseable {
 
     private String rule(Link link, LinkImpairment impairment) throws IOException {
         String head = "-A LINKS -s " + namespaces.address(link.from()) + " -m comment --comment " + link + " ";
-        if (impairment instanceof LinkImpairment.Cut) {
-            return head + "-j DROP\n";
-        }
-        if (impairment instanceof LinkImpairment.Reset) {
+        return switch (impairment) {
+            case LinkImpairment.Cut _ -> head + "-j DROP\n";
             // Only TCP can be reset. The probes use UDP and are counted by a rule of their own.
-            return head + "-p udp -j DROP\n" + head + "-p tcp -j REJECT --reject-with tcp-reset\n";
-        }
-        if (impairment instanceof LinkImpairment.DropLarge limit) {
-            return head + "-m length ! --length 0:" + limit.sizeBytesMax() + " -j DROP\n";
-        }
-        if (impairment instanceof LinkImpairment.HangConnections) {
-            return hangingRules(head, link);
-        }
-        if (impairment instanceof LinkImpairment.Loss loss) {
-            return head
-                    + String.format(
-                            Locale.ROOT, "-m statistic --mode random --probability %.3f -j DROP\n", loss.probability());
-        }
-        return head + "-m mark ! --mark " + PacketDaemon.OWN_MARK + " -j NFQUEUE --queue-num "
-                + queueOf(link, impairment) + " --queue-bypass\n";
+            case LinkImpairment.Reset _ ->
+                head + "-p udp -j DROP\n" + head + "-p tcp -j REJECT --reject-with tcp-reset\n";
+            case LinkImpairment.DropLarge limit ->
+                head + "-m length ! --length 0:" + limit.sizeBytesMax() + " -j DROP\n";
+            case LinkImpairment.HangConnections _ -> hangingRules(head, link);
+            case LinkImpairment.Loss loss ->
+                head
+                        + String.format(
+                                Locale.ROOT,
+                                "-m statistic --mode random --probability %.3f -j DROP\n",
+                                loss.probability());
+            case LinkImpairment.Delay _, LinkImpairment.Bandwidth _, LinkImpairment.PacketErrors _ ->
+                head + "-m mark ! --mark " + PacketDaemon.OWN_MARK + " -j NFQUEUE --queue-num "
+                        + queueOf(link, impairment) + " --queue-bypass\n";
+        };
     }
 
     private String hangingRules(String head, Link link) throws IOException {

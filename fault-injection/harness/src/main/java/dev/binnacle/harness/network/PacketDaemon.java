@@ -60,16 +60,23 @@ public final class PacketDaemon implements AutoCloseable {
         double duplicateProbability = 0;
         double corruptProbability = 0;
         double reorderProbability = 0;
-        if (impairment instanceof LinkImpairment.Delay delay) {
-            delayMs = delay.delayMs();
-            jitterMs = delay.jitterMs();
-        } else if (impairment instanceof LinkImpairment.Bandwidth bandwidth) {
-            bytesPerSecond = bandwidth.bytesPerSecond();
-        } else if (impairment instanceof LinkImpairment.PacketErrors packetErrors) {
-            delayMs = packetErrors.reorderProbability() > 0 ? 30 : 0; // reordering needs other packets that wait
-            duplicateProbability = packetErrors.duplicateProbability();
-            corruptProbability = packetErrors.corruptProbability();
-            reorderProbability = packetErrors.reorderProbability();
+        switch (impairment) {
+            case LinkImpairment.Delay delay -> {
+                delayMs = delay.delayMs();
+                jitterMs = delay.jitterMs();
+            }
+            case LinkImpairment.Bandwidth bandwidth -> bytesPerSecond = bandwidth.bytesPerSecond();
+            case LinkImpairment.PacketErrors packetErrors -> {
+                delayMs = packetErrors.reorderProbability() > 0 ? 30 : 0; // reordering needs other packets that wait
+                duplicateProbability = packetErrors.duplicateProbability();
+                corruptProbability = packetErrors.corruptProbability();
+                reorderProbability = packetErrors.reorderProbability();
+            }
+            case LinkImpairment.Cut _,
+                    LinkImpairment.Reset _,
+                    LinkImpairment.DropLarge _,
+                    LinkImpairment.HangConnections _,
+                    LinkImpairment.Loss _ -> {}
         }
         return String.format(
                 Locale.ROOT,

@@ -86,14 +86,25 @@ public final class TcpProxy implements AutoCloseable {
     /** Waits as the impairment of the link requires. Returns false if the connection is to be reset. */
     private boolean applyImpairment(Link link, int sizeBytes, long readNs) throws InterruptedException {
         awaitUncut(link);
-        LinkImpairment impairment = impairments.apply(link);
-        if (impairment instanceof LinkImpairment.Delay delay) {
-            long dueNs = readNs + TimeUnit.MILLISECONDS.toNanos(delay.delayMs());
-            waitUntil(dueNs + (long) ((random.nextDouble() * 2 - 1) * TimeUnit.MILLISECONDS.toNanos(delay.jitterMs())));
-        } else if (impairment instanceof LinkImpairment.Bandwidth bandwidth) {
-            waitUntil(System.nanoTime() + TimeUnit.SECONDS.toNanos(sizeBytes) / bandwidth.bytesPerSecond());
+        switch (impairments.apply(link)) {
+            case LinkImpairment.Delay delay -> {
+                long dueNs = readNs + TimeUnit.MILLISECONDS.toNanos(delay.delayMs());
+                waitUntil(dueNs
+                        + (long) ((random.nextDouble() * 2 - 1) * TimeUnit.MILLISECONDS.toNanos(delay.jitterMs())));
+            }
+            case LinkImpairment.Bandwidth(var bytesPerSecond) ->
+                waitUntil(System.nanoTime() + TimeUnit.SECONDS.toNanos(sizeBytes) / bytesPerSecond);
+            case null -> {}
+            case LinkImpairment.Reset _ -> {
+                return false;
+            }
+            case LinkImpairment.Cut _,
+                    LinkImpairment.DropLarge _,
+                    LinkImpairment.HangConnections _,
+                    LinkImpairment.Loss _,
+                    LinkImpairment.PacketErrors _ -> {}
         }
-        return !(impairment instanceof LinkImpairment.Reset);
+        return true;
     }
 
     /** Unlike a sleep, this does not round up to milliseconds. */

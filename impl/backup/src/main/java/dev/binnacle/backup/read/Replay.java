@@ -48,16 +48,13 @@ public final class Replay {
     }
 
     private static Point limitOf(Run run, Moment moment) {
-        if (moment instanceof Moment.AtRevision wanted) {
-            return new Point(Long.MAX_VALUE, wanted.revision(), 0);
-        }
-        if (moment instanceof Moment.AtPoint wanted) {
-            return new Point(wanted.index(), wanted.revision(), 0);
-        }
-        if (moment instanceof Moment.AtTime) {
-            throw new IllegalArgumentException("a replay needs a point or a revision, not a time");
-        }
-        return run.last();
+        return switch (moment) {
+            case Moment.AtRevision(var revision) -> new Point(Long.MAX_VALUE, revision, 0);
+            case Moment.AtPoint wanted -> new Point(wanted.index(), wanted.revision(), 0);
+            case Moment.AtTime _ ->
+                throw new IllegalArgumentException("a replay needs a point or a revision, not a time");
+            case Moment.Newest _ -> run.last();
+        };
     }
 
     /** Whether a file after this point may have some of the state. */

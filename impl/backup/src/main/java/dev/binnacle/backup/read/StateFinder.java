@@ -122,22 +122,20 @@ public final class StateFinder {
             throw new IOException(catalog.url() + " has no base yet, so nothing can be restored; the log of the members"
                     + " tells whether one is being written");
         }
-        if (moment instanceof Moment.AtPoint point) {
-            return atPoint(timelines, point);
-        }
-        if (moment instanceof Moment.AtRevision wanted) {
-            return atRevision(timelines, wanted);
-        }
-        if (moment instanceof Moment.AtTime wanted) {
-            return atTime(spansOf(timelines), wanted.time().toEpochMilli());
-        }
-        TimelineFolder newest = timelines.size() == 1 ? timelines.get(0) : newest(spansOf(timelines)).folder;
-        for (TimelineFolder later : selected.subList(selected.indexOf(newest) + 1, selected.size())) {
-            if (!timelines.contains(later) && !catalog.runsOf(later).isEmpty()) {
-                warnings.add("timeline " + catalog.labelOf(later) + " was begun later, but has no base");
+        return switch (moment) {
+            case Moment.AtPoint point -> atPoint(timelines, point);
+            case Moment.AtRevision wanted -> atRevision(timelines, wanted);
+            case Moment.AtTime(var time) -> atTime(spansOf(timelines), time.toEpochMilli());
+            case Moment.Newest _ -> {
+                TimelineFolder newest = timelines.size() == 1 ? timelines.get(0) : newest(spansOf(timelines)).folder;
+                for (TimelineFolder later : selected.subList(selected.indexOf(newest) + 1, selected.size())) {
+                    if (!timelines.contains(later) && !catalog.runsOf(later).isEmpty()) {
+                        warnings.add("timeline " + catalog.labelOf(later) + " was begun later, but has no base");
+                    }
+                }
+                yield newestOf(newest);
             }
-        }
-        return newestOf(newest);
+        };
     }
 
     private List<Run> restorable(TimelineFolder folder) {

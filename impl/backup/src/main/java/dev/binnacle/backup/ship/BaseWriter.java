@@ -223,11 +223,13 @@ final class BaseWriter {
     }
 
     void cancel() {
-        if (phase instanceof Uploading uploading) {
-            uploading.base.cancel(false);
-        } else if (phase instanceof Opening opening) {
-            var unused =
-                    opening.snapshot.thenAccept(snapshot -> snapshot.contents().close());
+        switch (phase) {
+            case Uploading uploading -> uploading.base.cancel(false);
+            case Opening opening -> {
+                var unused = opening.snapshot.thenAccept(
+                        snapshot -> snapshot.contents().close());
+            }
+            case Idle _ -> {}
         }
         phase = new Idle();
     }

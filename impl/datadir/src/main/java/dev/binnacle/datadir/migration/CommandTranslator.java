@@ -67,28 +67,32 @@ final class CommandTranslator {
 
     private static Optional<RaftRequest.Builder> request(Command command) {
         RaftRequest.Builder request = RaftRequest.newBuilder();
-        if (command instanceof TxnOp.Put put) {
-            request.setPut(put(put));
-        } else if (command instanceof TxnOp.DeleteRange delete) {
-            request.setDeleteRange(delete(delete));
-        } else if (command instanceof TxnOp.Txn txn && !readsHistory(txn)) {
-            request.setTxn(txn(txn));
-        } else if (command instanceof Command.Compact compact) {
-            request.setCompaction(CompactionRequest.newBuilder().setRevision(compact.revision()));
-        } else if (command instanceof Command.LeaseGrant grant) {
-            request.setLeaseGrant(
-                    LeaseGrantRequest.newBuilder().setID(grant.leaseId()).setTTL(grant.ttlSeconds()));
-        } else if (command instanceof Command.LeaseRevoke revoke) {
-            request.setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(revoke.leaseId()));
-        } else if (command instanceof Command.AlarmChange change) {
-            request.setAlarm(AlarmRequest.newBuilder()
-                    .setAction(
-                            change.isRaised() ? AlarmRequest.AlarmAction.ACTIVATE : AlarmRequest.AlarmAction.DEACTIVATE)
-                    .setMemberID(change.alarm().memberId())
-                    .setAlarmValue(
-                            List.of(Alarm.Kind.values()).indexOf(change.alarm().kind())));
-        } else {
-            return Optional.empty();
+        switch (command) {
+            case TxnOp.Put put -> request.setPut(put(put));
+            case TxnOp.DeleteRange delete -> request.setDeleteRange(delete(delete));
+            case TxnOp.Txn txn when !readsHistory(txn) -> request.setTxn(txn(txn));
+            case Command.Compact(var revision) ->
+                request.setCompaction(CompactionRequest.newBuilder().setRevision(revision));
+            case Command.LeaseGrant grant ->
+                request.setLeaseGrant(
+                        LeaseGrantRequest.newBuilder().setID(grant.leaseId()).setTTL(grant.ttlSeconds()));
+            case Command.LeaseRevoke(var leaseId) ->
+                request.setLeaseRevoke(LeaseRevokeRequest.newBuilder().setID(leaseId));
+            case Command.AlarmChange(var isRaised, var alarm) ->
+                request.setAlarm(AlarmRequest.newBuilder()
+                        .setAction(isRaised ? AlarmRequest.AlarmAction.ACTIVATE : AlarmRequest.AlarmAction.DEACTIVATE)
+                        .setMemberID(alarm.memberId())
+                        .setAlarmValue(List.of(Alarm.Kind.values()).indexOf(alarm.kind())));
+            case TxnOp.Txn _,
+                    Command.RaiseRevision _,
+                    Command.LeaseCheckpoint _,
+                    Command.SetClusterVersion _,
+                    Command.SetDowngradeTarget _,
+                    Command.ChangeMembers _,
+                    Command.Authenticated _,
+                    AuthCommand _ -> {
+                return Optional.empty();
+            }
         }
         return Optional.of(request);
     }
@@ -126,14 +130,16 @@ final class CommandTranslator {
     private static List<RequestOp> writes(List<TxnOp> operations) {
         List<RequestOp> requests = new ArrayList<>();
         for (TxnOp operation : operations) {
-            if (operation instanceof TxnOp.Put put) {
-                requests.add(RequestOp.newBuilder().setRequestPut(put(put)).build());
-            } else if (operation instanceof TxnOp.DeleteRange delete) {
-                requests.add(RequestOp.newBuilder()
-                        .setRequestDeleteRange(delete(delete))
-                        .build());
-            } else if (operation instanceof TxnOp.Txn txn) {
-                requests.add(RequestOp.newBuilder().setRequestTxn(txn(txn)).build());
+            switch (operation) {
+                case TxnOp.Put put ->
+                    requests.add(RequestOp.newBuilder().setRequestPut(put(put)).build());
+                case TxnOp.DeleteRange delete ->
+                    requests.add(RequestOp.newBuilder()
+                            .setRequestDeleteRange(delete(delete))
+                            .build());
+                case TxnOp.Txn txn ->
+                    requests.add(RequestOp.newBuilder().setRequestTxn(txn(txn)).build());
+                case RangeQuery _ -> {}
             }
         }
         return requests;

@@ -9,6 +9,7 @@ import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
+import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.HeapUpperBound;
 import dev.binnacle.store.storage.EtcdRecordCodec;
@@ -69,24 +70,32 @@ final class MoveEstimate {
         if (entry.kind() == EntryKind.COMMAND) {
             Command command = CommandCodec.decode(entry.payload(), ProposalHeader.SIZE_BYTES)
                     .unwrapped();
-            if (command instanceof TxnOp operation) {
-                add(operation);
-            } else if (command instanceof Command.LeaseGrant) {
-                index.addLease();
-            } else if (command instanceof AuthCommand.Enable) {
-                mayHaveAuthentication = true;
+            switch (command) {
+                case TxnOp operation -> add(operation);
+                case Command.LeaseGrant _ -> index.addLease();
+                case AuthCommand.Enable _ -> mayHaveAuthentication = true;
+                case Command.Compact _,
+                        Command.RaiseRevision _,
+                        Command.LeaseRevoke _,
+                        Command.LeaseCheckpoint _,
+                        Command.AlarmChange _,
+                        Command.SetClusterVersion _,
+                        Command.SetDowngradeTarget _,
+                        Command.ChangeMembers _,
+                        Command.Authenticated _,
+                        AuthCommand _ -> {}
             }
         }
     }
 
     private void add(TxnOp operation) {
-        if (operation instanceof TxnOp.Txn txn) {
-            txn.success().forEach(this::add);
-            txn.failure().forEach(this::add);
-        } else if (operation instanceof TxnOp.Put put) {
-            index.addKey(put.key(), true);
-        } else {
-            index.addFurtherRevision(false);
+        switch (operation) {
+            case TxnOp.Txn txn -> {
+                txn.success().forEach(this::add);
+                txn.failure().forEach(this::add);
+            }
+            case TxnOp.Put put -> index.addKey(put.key(), true);
+            case RangeQuery _, TxnOp.DeleteRange _ -> index.addFurtherRevision(false);
         }
     }
 

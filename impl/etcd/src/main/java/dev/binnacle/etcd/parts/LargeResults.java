@@ -28,40 +28,41 @@ final class LargeResults {
     private LargeResults() {}
 
     static LargeMessage messageOf(ResponseHeader header, Result result) {
-        if (result instanceof Result.Range range) {
-            return new LargeMessage(
-                    RangeResponse.newBuilder().setHeader(header).build(),
-                    KVS,
-                    List.of(),
-                    StoredElements.ofKeys(Objects.requireNonNull(range.storedKvs())),
-                    RangeResponse.newBuilder()
-                            .setMore(range.hasMore())
-                            .setCount(range.count())
-                            .build());
-        }
-        if (result instanceof Result.Put put) {
-            return LargeMessage.of(
-                    PutResponse.newBuilder().setHeader(header).build(),
-                    PREV_KV,
-                    StoredElements.ofKeys(Objects.requireNonNull(put.storedPrevious())));
-        }
-        if (result instanceof Result.DeleteRange delete) {
-            return LargeMessage.of(
-                    DeleteRangeResponse.newBuilder()
-                            .setHeader(header)
-                            .setDeleted(delete.deletedCount())
-                            .build(),
-                    PREV_KVS,
-                    StoredElements.ofKeys(Objects.requireNonNull(delete.storedPrevious())));
-        }
-        Result.Txn txn = (Result.Txn) result;
-        return LargeMessage.of(
-                TxnResponse.newBuilder()
-                        .setHeader(header)
-                        .setSucceeded(txn.succeeded())
-                        .build(),
-                RESPONSES,
-                txn.responses().stream().map(LargeResults::messageOf).toList());
+        return switch (result) {
+            case Result.Range range ->
+                new LargeMessage(
+                        RangeResponse.newBuilder().setHeader(header).build(),
+                        KVS,
+                        List.of(),
+                        StoredElements.ofKeys(Objects.requireNonNull(range.storedKvs())),
+                        RangeResponse.newBuilder()
+                                .setMore(range.hasMore())
+                                .setCount(range.count())
+                                .build());
+            case Result.Put put ->
+                LargeMessage.of(
+                        PutResponse.newBuilder().setHeader(header).build(),
+                        PREV_KV,
+                        StoredElements.ofKeys(Objects.requireNonNull(put.storedPrevious())));
+            case Result.DeleteRange delete ->
+                LargeMessage.of(
+                        DeleteRangeResponse.newBuilder()
+                                .setHeader(header)
+                                .setDeleted(delete.deletedCount())
+                                .build(),
+                        PREV_KVS,
+                        StoredElements.ofKeys(Objects.requireNonNull(delete.storedPrevious())));
+            case Result.Txn txn ->
+                LargeMessage.of(
+                        TxnResponse.newBuilder()
+                                .setHeader(header)
+                                .setSucceeded(txn.succeeded())
+                                .build(),
+                        RESPONSES,
+                        txn.responses().stream().map(LargeResults::messageOf).toList());
+            case Result.LeaseGrant _, Result.Alarms _, Result.Token _, Result.Done _, Result.Refused _ ->
+                throw notOfKeys(result);
+        };
     }
 
     private static LargeMessage messageOf(Result.ResponseOp step) {
@@ -75,12 +76,18 @@ final class LargeResults {
     }
 
     private static Field fieldOf(Result result) {
-        if (result instanceof Result.Range) {
-            return RANGE;
-        }
-        if (result instanceof Result.Put) {
-            return PUT;
-        }
-        return result instanceof Result.DeleteRange ? DELETE_RANGE : TXN;
+        return switch (result) {
+            case Result.Range _ -> RANGE;
+            case Result.Put _ -> PUT;
+            case Result.DeleteRange _ -> DELETE_RANGE;
+            case Result.Txn _ -> TXN;
+            case Result.LeaseGrant _, Result.Alarms _, Result.Token _, Result.Done _, Result.Refused _ ->
+                throw notOfKeys(result);
+        };
+    }
+
+    private static IllegalArgumentException notOfKeys(Result result) {
+        return new IllegalArgumentException(
+                "not the result of an operation on keys: " + result.getClass().getSimpleName());
     }
 }

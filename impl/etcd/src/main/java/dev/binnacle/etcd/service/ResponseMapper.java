@@ -106,14 +106,14 @@ public final class ResponseMapper {
         ResponseOp.Builder op = ResponseOp.newBuilder();
         ResponseHeader header =
                 ResponseHeader.newBuilder().setRevision(step.revision()).build();
-        if (step.result() instanceof Result.Range range) {
-            op.setResponseRange(range(header, range));
-        } else if (step.result() instanceof Result.Put put) {
-            op.setResponsePut(put(header, put));
-        } else if (step.result() instanceof Result.DeleteRange deleteRange) {
-            op.setResponseDeleteRange(deleteRange(header, deleteRange));
-        } else {
-            op.setResponseTxn(txn(ResponseHeader.getDefaultInstance(), (Result.Txn) step.result()));
+        switch (step.result()) {
+            case Result.Range range -> op.setResponseRange(range(header, range));
+            case Result.Put put -> op.setResponsePut(put(header, put));
+            case Result.DeleteRange deleteRange -> op.setResponseDeleteRange(deleteRange(header, deleteRange));
+            case Result.Txn txn -> op.setResponseTxn(txn(ResponseHeader.getDefaultInstance(), txn));
+            case Result.LeaseGrant _, Result.Alarms _, Result.Token _, Result.Done _, Result.Refused _ ->
+                throw new IllegalArgumentException("not the result of an operation on keys: "
+                        + step.result().getClass().getSimpleName());
         }
         return op.build();
     }

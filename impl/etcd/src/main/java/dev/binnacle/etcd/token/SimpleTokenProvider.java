@@ -76,12 +76,19 @@ final class SimpleTokenProvider implements TokenProvider {
         } else if (result instanceof Result.Refused) {
             return;
         }
-        if (command instanceof AuthCommand.Disable) {
-            tokens.clear();
-        } else if (command instanceof AuthCommand.DeleteUser delete) {
-            removeUser(delete.name());
-        } else if (command instanceof AuthCommand.ChangePassword change) {
-            removeUser(change.name());
+        switch (command) {
+            case AuthCommand.Disable _ -> tokens.clear();
+            case AuthCommand.DeleteUser(var name) -> removeUser(name);
+            case AuthCommand.ChangePassword change -> removeUser(change.name());
+            case AuthCommand.Enable _,
+                    AuthCommand.AddUser _,
+                    AuthCommand.GrantRole _,
+                    AuthCommand.RevokeRole _,
+                    AuthCommand.AddRole _,
+                    AuthCommand.DeleteRole _,
+                    AuthCommand.GrantPermission _,
+                    AuthCommand.RevokePermission _,
+                    AuthCommand.AssignToken _ -> {}
         }
     }
 

@@ -72,27 +72,31 @@ final class OpenWatches {
 
     /** Must be called for each response that is sent. */
     void onResponse(WatchResponse response) {
-        if (response instanceof WatchResponse.Created) {
-            OpenWatch watch = requested.remove();
-            watch.resumeRevision = watch.resumeRevision == 0 ? response.revision() : watch.resumeRevision;
-            created.put(response.watchId(), watch);
-            count = created.size();
-            metrics.watchOpened();
-        } else if (response instanceof WatchResponse.Refused) {
-            memory.release(requested.remove().sizeBytes);
-        } else if (response instanceof WatchResponse.Canceled canceled) {
-            // A forbidden watch is closed with its stream, and its client may then open it again.
-            OpenWatch watch = canceled.isForbidden() ? null : created.remove(response.watchId());
-            if (watch != null) {
-                memory.release(watch.sizeBytes);
+        switch (response) {
+            case WatchResponse.Created _ -> {
+                OpenWatch watch = requested.remove();
+                watch.resumeRevision = watch.resumeRevision == 0 ? response.revision() : watch.resumeRevision;
+                created.put(response.watchId(), watch);
                 count = created.size();
-                metrics.watchClosed();
+                metrics.watchOpened();
             }
-        } else if (response instanceof WatchResponse.WithEvents events) {
-            OpenWatch watch = created.get(response.watchId());
-            if (watch != null) {
-                watch.resumeRevision = events.lastEventRevision() + 1;
+            case WatchResponse.Refused _ -> memory.release(requested.remove().sizeBytes);
+            case WatchResponse.Canceled canceled -> {
+                // A forbidden watch is closed with its stream, and its client may then open it again.
+                OpenWatch watch = canceled.isForbidden() ? null : created.remove(response.watchId());
+                if (watch != null) {
+                    memory.release(watch.sizeBytes);
+                    count = created.size();
+                    metrics.watchClosed();
+                }
             }
+            case WatchResponse.WithEvents events -> {
+                OpenWatch watch = created.get(response.watchId());
+                if (watch != null) {
+                    watch.resumeRevision = events.lastEventRevision() + 1;
+                }
+            }
+            case WatchResponse.Progress _ -> {}
         }
     }
 

@@ -11,6 +11,7 @@ import dev.binnacle.store.watch.WatchResponse.Canceled;
 import dev.binnacle.store.watch.WatchResponse.Created;
 import dev.binnacle.store.watch.WatchResponse.Events;
 import dev.binnacle.store.watch.WatchResponse.LargeEvents;
+import dev.binnacle.store.watch.WatchResponse.Progress;
 import dev.binnacle.store.watch.WatchResponse.Refused;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,22 +45,24 @@ public final class WatchResponseMapper {
         WatchResponse.Builder message = WatchResponse.newBuilder()
                 .setHeader(responseMapper.header(response.revision()))
                 .setWatchId(response.watchId());
-        if (response instanceof Events events) {
-            sendEvents(message, events, usesFragments, receiver);
-            return;
-        }
-        if (response instanceof Created) {
-            message.setCreated(true);
-        } else if (response instanceof Refused refused) {
-            message.setCreated(true).setCanceled(true).setCancelReason(EtcdErrors.cancelReason(refused.reason()));
-        } else if (response instanceof Canceled canceled) {
-            message.setCanceled(true).setCompactRevision(canceled.compactRevision());
-            if (canceled.isOversized()) {
-                LOG.warn(
-                        "cancelled a watch: the positions of its events in revision {} take more than a quarter of the heap (raise -Xmx in BINNACLE_JAVA_OPTS)",
-                        canceled.compactRevision() - 1);
-                message.setCancelReason(OVERSIZED);
+        switch (response) {
+            case Events events -> {
+                sendEvents(message, events, usesFragments, receiver);
+                return;
             }
+            case Created _ -> message.setCreated(true);
+            case Refused refused ->
+                message.setCreated(true).setCanceled(true).setCancelReason(EtcdErrors.cancelReason(refused.reason()));
+            case Canceled canceled -> {
+                message.setCanceled(true).setCompactRevision(canceled.compactRevision());
+                if (canceled.isOversized()) {
+                    LOG.warn(
+                            "cancelled a watch: the positions of its events in revision {} take more than a quarter of the heap (raise -Xmx in BINNACLE_JAVA_OPTS)",
+                            canceled.compactRevision() - 1);
+                    message.setCancelReason(OVERSIZED);
+                }
+            }
+            case LargeEvents _, Progress _ -> {}
         }
         receiver.accept(message.build());
     }

@@ -114,21 +114,23 @@ public final class StoreMetrics implements StoreObserver {
 
     /** Returns the number of operations, without transactions. */
     private int count(TxnOp operation, Result result) {
-        if (operation instanceof TxnOp.Txn txn && result instanceof Result.Txn executed) {
-            List<TxnOp> branch = executed.succeeded() ? txn.success() : txn.failure();
-            int count = 0;
-            for (int i = 0; i < branch.size(); i++) {
-                count += count(branch.get(i), executed.responses().get(i).result());
+        switch (operation) {
+            case TxnOp.Txn txn
+            when result instanceof Result.Txn executed -> {
+                List<TxnOp> branch = executed.succeeded() ? txn.success() : txn.failure();
+                int count = 0;
+                for (int i = 0; i < branch.size(); i++) {
+                    count += count(branch.get(i), executed.responses().get(i).result());
+                }
+                return count;
             }
-            return count;
-        }
-        if (operation instanceof TxnOp.Put put) {
-            puts.increment();
-            putBytes.add(put.key().length + put.value().length);
-        } else if (operation instanceof TxnOp.DeleteRange) {
-            deletes.increment();
-        } else if (operation instanceof RangeQuery) {
-            ranges.increment();
+            case TxnOp.Put put -> {
+                puts.increment();
+                putBytes.add(put.key().length + put.value().length);
+            }
+            case TxnOp.DeleteRange _ -> deletes.increment();
+            case RangeQuery _ -> ranges.increment();
+            case TxnOp.Txn _ -> {}
         }
         return 1;
     }

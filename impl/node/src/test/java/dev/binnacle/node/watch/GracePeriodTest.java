@@ -44,10 +44,14 @@ class GracePeriodTest implements WatchOwner {
     }
 
     private boolean offer(WatchResponse response) {
-        if (response instanceof WatchResponse.Events) {
-            received.add("events of " + response.watchId());
-        } else if (response instanceof WatchResponse.Canceled canceled) {
-            received.add((canceled.isForbidden() ? "forbidden " : "canceled ") + response.watchId());
+        switch (response) {
+            case WatchResponse.Events _ -> received.add("events of " + response.watchId());
+            case WatchResponse.Canceled canceled ->
+                received.add((canceled.isForbidden() ? "forbidden " : "canceled ") + response.watchId());
+            case WatchResponse.LargeEvents _,
+                    WatchResponse.Created _,
+                    WatchResponse.Refused _,
+                    WatchResponse.Progress _ -> {}
         }
         return true;
     }

@@ -103,15 +103,30 @@ public final class LineageGuard {
         }
         long comparedIndex = 0; // the entry that the receiver's core compares by index and term
         boolean isShort = own.isSettledIn(message.term()) && !(message instanceof Message.VoteReply);
-        if (message instanceof Message.AppendRequest request && request.previousTerm() != request.term()) {
-            comparedIndex = request.previousIndex();
-            isShort = false;
-        } else if (message instanceof Message.SnapshotChunk chunk) {
-            comparedIndex = chunk.meta().index();
-            isShort = false;
-        } else if (message instanceof Message.AckedIndexNotice notice) {
-            comparedIndex = notice.ackedIndex();
-            isShort = false;
+        switch (message) {
+            case Message.AppendRequest request
+            when request.previousTerm() != request.term() -> {
+                comparedIndex = request.previousIndex();
+                isShort = false;
+            }
+            case Message.SnapshotChunk chunk -> {
+                comparedIndex = chunk.meta().index();
+                isShort = false;
+            }
+            case Message.AckedIndexNotice notice -> {
+                comparedIndex = notice.ackedIndex();
+                isShort = false;
+            }
+            case Message.VoteRequest _,
+                    Message.VoteReply _,
+                    Message.AppendRequest _,
+                    Message.AppendReply _,
+                    Message.SnapshotReply _,
+                    Message.TimeoutNow _,
+                    Message.ForwardedProposals _,
+                    Message.ForwardedChange _,
+                    Message.ReadIndexRequest _,
+                    Message.ReadIndexReply _ -> {}
         }
         return isShort
                 ? own.shortStamp()
@@ -172,11 +187,21 @@ public final class LineageGuard {
 
     /** Whether the core would follow the sender, or could vote for it. */
     private static boolean favoursSender(Message message, TermSpan last) {
-        if (message instanceof Message.VoteRequest request) {
-            return request.lastTerm() > last.term()
-                    || (request.lastTerm() == last.term() && request.lastIndex() >= last.lastIndex());
-        }
-        return message instanceof Message.AppendRequest || message instanceof Message.SnapshotChunk;
+        return switch (message) {
+            case Message.VoteRequest request ->
+                request.lastTerm() > last.term()
+                        || (request.lastTerm() == last.term() && request.lastIndex() >= last.lastIndex());
+            case Message.AppendRequest _, Message.SnapshotChunk _ -> true;
+            case Message.VoteReply _,
+                    Message.AppendReply _,
+                    Message.SnapshotReply _,
+                    Message.AckedIndexNotice _,
+                    Message.TimeoutNow _,
+                    Message.ForwardedProposals _,
+                    Message.ForwardedChange _,
+                    Message.ReadIndexRequest _,
+                    Message.ReadIndexReply _ -> false;
+        };
     }
 
     /** Whether the core would count the sender as its voter or follower. */

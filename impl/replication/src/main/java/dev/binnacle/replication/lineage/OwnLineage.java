@@ -101,19 +101,33 @@ public final class OwnLineage {
     }
 
     void onOutput(Output output) {
-        if (output instanceof Output.Persist persist) {
-            append(persist.entries());
-            HardState hardState = persist.hardState();
-            if (hardState != null) {
-                commitThrough(hardState.commitIndex());
+        switch (output) {
+            case Output.Persist persist -> {
+                append(persist.entries());
+                HardState hardState = persist.hardState();
+                if (hardState != null) {
+                    commitThrough(hardState.commitIndex());
+                }
             }
-        } else if (output instanceof Output.Apply apply) {
-            commitThrough(apply.entries().get(apply.entries().size() - 1).index());
-        } else if (output instanceof Output.Transition transition) {
-            isLeader = transition.to() == RoleName.LEADER;
-            if (isLeader) { // a leader sends its first entry before it persists it
-                append(List.of(new Entry(terms.lastIndex + 1, transition.term(), EntryKind.NOOP, firstPayload)));
+            case Output.Apply(var entries) -> commitThrough(entries.getLast().index());
+            case Output.Transition transition -> {
+                isLeader = transition.to() == RoleName.LEADER;
+                if (isLeader) { // a leader sends its first entry before it persists it
+                    append(List.of(new Entry(terms.lastIndex + 1, transition.term(), EntryKind.NOOP, firstPayload)));
+                }
             }
+            case Output.Send _,
+                    Output.ServeRead _,
+                    Output.ReadFailed _,
+                    Output.ProposalsDropped _,
+                    Output.ChangeDropped _,
+                    Output.MembershipChanged _,
+                    Output.ReadEntries _,
+                    Output.ReadSnapshotChunk _,
+                    Output.StoreSnapshotChunk _,
+                    Output.RestoreSnapshot _,
+                    Output.LogLost _,
+                    Output.ImpossibleMessage _ -> {}
         }
     }
 

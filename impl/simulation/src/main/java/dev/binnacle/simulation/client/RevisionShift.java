@@ -18,21 +18,24 @@ record RevisionShift(long offset) {
     }
 
     EtcdRequest of(EtcdRequest request) {
-        if (request instanceof EtcdRequest.Range range) {
-            return new EtcdRequest.Range(
-                    range.key(),
-                    range.end(),
-                    of(range.at()),
-                    range.limit(),
-                    range.isSerializable(),
-                    range.content(),
-                    range.selection());
-        } else if (request instanceof EtcdRequest.Txn txn) {
-            List<EtcdRequest.Compare> compares =
-                    txn.compares().stream().map(this::of).toList();
-            return new EtcdRequest.Txn(compares, txn.success(), txn.failure(), txn.isSerializable());
-        }
-        return request instanceof EtcdRequest.Compact compact ? new EtcdRequest.Compact(of(compact.at())) : request;
+        return switch (request) {
+            case EtcdRequest.Range range ->
+                new EtcdRequest.Range(
+                        range.key(),
+                        range.end(),
+                        of(range.at()),
+                        range.limit(),
+                        range.isSerializable(),
+                        range.content(),
+                        range.selection());
+            case EtcdRequest.Txn txn -> {
+                List<EtcdRequest.Compare> compares =
+                        txn.compares().stream().map(this::of).toList();
+                yield new EtcdRequest.Txn(compares, txn.success(), txn.failure(), txn.isSerializable());
+            }
+            case EtcdRequest.Compact(var at) -> new EtcdRequest.Compact(of(at));
+            case EtcdRequest.Grant _, EtcdRequest.Revoke _ -> request;
+        };
     }
 
     private EtcdRequest.Compare of(EtcdRequest.Compare compare) {

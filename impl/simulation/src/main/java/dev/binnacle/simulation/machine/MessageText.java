@@ -11,20 +11,26 @@ final class MessageText {
     }
 
     private static String detailOf(Message message) {
-        if (message instanceof Message.AppendRequest request) {
-            String entries = request.entries().isEmpty()
-                    ? "heartbeat at "
-                    : request.entries().size() + " entries after ";
-            return entries + request.previousIndex() + ", commit " + request.commitIndex();
-        } else if (message instanceof Message.AppendReply reply) {
-            return (reply.isAccepted() ? "acknowledges " : "rejects ") + reply.index();
-        } else if (message instanceof Message.VoteRequest request) {
-            return "requests a " + (request.isPreVote() ? "pre-vote" : "vote") + ", log ends at " + request.lastIndex();
-        } else if (message instanceof Message.VoteReply reply) {
-            return (reply.isGranted() ? "grants the " : "refuses the ") + (reply.isPreVote() ? "pre-vote" : "vote");
-        } else if (message instanceof Message.SnapshotChunk chunk) {
-            return "snapshot " + chunk.meta().index() + " from byte " + chunk.offset();
-        }
-        return message.getClass().getSimpleName();
+        return switch (message) {
+            case Message.AppendRequest request -> {
+                String entries = request.entries().isEmpty()
+                        ? "heartbeat at "
+                        : request.entries().size() + " entries after ";
+                yield entries + request.previousIndex() + ", commit " + request.commitIndex();
+            }
+            case Message.AppendReply reply -> (reply.isAccepted() ? "acknowledges " : "rejects ") + reply.index();
+            case Message.VoteRequest request ->
+                "requests a " + (request.isPreVote() ? "pre-vote" : "vote") + ", log ends at " + request.lastIndex();
+            case Message.VoteReply reply ->
+                (reply.isGranted() ? "grants the " : "refuses the ") + (reply.isPreVote() ? "pre-vote" : "vote");
+            case Message.SnapshotChunk chunk -> "snapshot " + chunk.meta().index() + " from byte " + chunk.offset();
+            case Message.SnapshotReply _,
+                    Message.AckedIndexNotice _,
+                    Message.TimeoutNow _,
+                    Message.ForwardedProposals _,
+                    Message.ForwardedChange _,
+                    Message.ReadIndexRequest _,
+                    Message.ReadIndexReply _ -> message.getClass().getSimpleName();
+        };
     }
 }

@@ -106,13 +106,28 @@ final class ObservedServer implements MemberView {
     private void observeStep(
             SimulatedProcess process, Consensus running, Input input, Consumer<? super Output> outputs) {
         invariants.setTime(context.events().nowMs());
-        if (input instanceof Input.ReadRequested read) {
-            invariants.onReadRequested(readKey(read.readId()));
-        } else if (input instanceof Input.SnapshotRestored restored) {
-            referenceLog = new ReferenceLog(restored.meta(), List.of());
-            restoringIndex = 0;
-        } else if (input instanceof Input.SnapshotRestoreFailed) {
-            restoringIndex = 0;
+        switch (input) {
+            case Input.ReadRequested read -> invariants.onReadRequested(readKey(read.readId()));
+            case Input.SnapshotRestored(var meta) -> {
+                referenceLog = new ReferenceLog(meta, List.of());
+                restoringIndex = 0;
+            }
+            case Input.SnapshotRestoreFailed _ -> restoringIndex = 0;
+            case Input.Tick _,
+                    Input.Received _,
+                    Input.Proposed _,
+                    Input.ChangeProposed _,
+                    Input.Persisted _,
+                    Input.Applied _,
+                    Input.SnapshotTaken _,
+                    Input.EntriesRead _,
+                    Input.TransferRequested _,
+                    Input.SnapshotChunkRead _,
+                    Input.SnapshotUnavailable _,
+                    Input.SnapshotChunkStored _,
+                    Input.SnapshotStoreFailed _,
+                    Input.PeerUnreachable _,
+                    Input.PeerReceiving _ -> {}
         }
         invariants.beforeStep(this);
         step(running, input, output -> {
@@ -143,29 +158,33 @@ final class ObservedServer implements MemberView {
     }
 
     private void observe(Output output) {
-        if (output instanceof Output.Persist persist) {
-            referenceLog.append(persist.entries());
-            invariants.onPersist(this, persist);
-        } else if (output instanceof Output.Send send) {
-            context.timeline().recorder().onSent(send.message());
-            invariants.onSend(this, send.message());
-        } else if (output instanceof Output.ServeRead serve) {
-            invariants.onServeRead(this, new Output.ServeRead(readKey(serve.readId()), serve.index()));
-        } else if (output instanceof Output.ReadFailed failed) {
-            invariants.onReadFailed(readKey(failed.readId()));
-        } else if (output instanceof Output.Transition transition) {
-            invariants.onTransition(this, transition);
-        } else if (output instanceof Output.MembershipChanged changed) {
-            invariants.onMembershipChanged(this, changed);
-        } else if (output instanceof Output.RestoreSnapshot restore) {
-            restoringIndex = restore.meta().index();
-        } else if (output instanceof Output.ImpossibleMessage impossible) {
-            throw new AssertionError(impossible.describe());
-        } else if (output instanceof Output.LogLost lost) {
-            throw new InvariantViolation(
-                    "NoFalseAlarm",
-                    "member " + id + " was informed that entries " + (lost.lastIndex() + 1) + " to " + lost.ackedIndex()
-                            + " are lost, but its disk has all confirmed data");
+        switch (output) {
+            case Output.Persist persist -> {
+                referenceLog.append(persist.entries());
+                invariants.onPersist(this, persist);
+            }
+            case Output.Send(var message) -> {
+                context.timeline().recorder().onSent(message);
+                invariants.onSend(this, message);
+            }
+            case Output.ServeRead serve ->
+                invariants.onServeRead(this, new Output.ServeRead(readKey(serve.readId()), serve.index()));
+            case Output.ReadFailed failed -> invariants.onReadFailed(readKey(failed.readId()));
+            case Output.Transition transition -> invariants.onTransition(this, transition);
+            case Output.MembershipChanged changed -> invariants.onMembershipChanged(this, changed);
+            case Output.RestoreSnapshot(var meta) -> restoringIndex = meta.index();
+            case Output.ImpossibleMessage impossible -> throw new AssertionError(impossible.describe());
+            case Output.LogLost lost ->
+                throw new InvariantViolation(
+                        "NoFalseAlarm",
+                        "member " + id + " was informed that entries " + (lost.lastIndex() + 1) + " to "
+                                + lost.ackedIndex() + " are lost, but its disk has all confirmed data");
+            case Output.Apply _,
+                    Output.ProposalsDropped _,
+                    Output.ChangeDropped _,
+                    Output.ReadEntries _,
+                    Output.ReadSnapshotChunk _,
+                    Output.StoreSnapshotChunk _ -> {}
         }
     }
 

@@ -104,26 +104,28 @@ public final class RuleHistory {
     }
 
     private static void change(Rules rules, AuthCommand command) {
-        if (command instanceof AuthCommand.AddUser add) {
-            rules.passwords.put(add.name(), new String(add.password(), UTF_8));
-        } else if (command instanceof AuthCommand.ChangePassword change) {
-            rules.passwords.put(change.name(), new String(change.password(), UTF_8));
-        } else if (command instanceof AuthCommand.DeleteUser delete) {
-            rules.passwords.remove(delete.name());
-            rules.memberships.removeIf(each -> each.user.equals(delete.name()));
-        } else if (command instanceof AuthCommand.GrantRole grant) {
-            rules.memberships.add(new Membership(grant.user(), grant.role()));
-        } else if (command instanceof AuthCommand.RevokeRole revoke) {
-            rules.memberships.remove(new Membership(revoke.user(), revoke.role()));
-        } else if (command instanceof AuthCommand.DeleteRole delete) {
-            rules.memberships.removeIf(each -> each.role.equals(delete.role()));
-            rules.grants.removeIf(each -> each.role.equals(delete.role()));
-        } else if (command instanceof AuthCommand.GrantPermission grant) {
-            String key = new String(grant.permission().keys().key(), UTF_8);
-            revoke(rules, grant.role(), key);
-            rules.grants.add(new Grant(grant.role(), key, grant.permission().kind()));
-        } else if (command instanceof AuthCommand.RevokePermission revoke) {
-            revoke(rules, revoke.role(), new String(revoke.keys().key(), UTF_8));
+        switch (command) {
+            case AuthCommand.AddUser add -> rules.passwords.put(add.name(), new String(add.password(), UTF_8));
+            case AuthCommand.ChangePassword change ->
+                rules.passwords.put(change.name(), new String(change.password(), UTF_8));
+            case AuthCommand.DeleteUser(var name) -> {
+                rules.passwords.remove(name);
+                rules.memberships.removeIf(each -> each.user.equals(name));
+            }
+            case AuthCommand.GrantRole(var user, var role) -> rules.memberships.add(new Membership(user, role));
+            case AuthCommand.RevokeRole(var user, var role) -> rules.memberships.remove(new Membership(user, role));
+            case AuthCommand.DeleteRole(var role) -> {
+                rules.memberships.removeIf(each -> each.role.equals(role));
+                rules.grants.removeIf(each -> each.role.equals(role));
+            }
+            case AuthCommand.GrantPermission(var role, var permission) -> {
+                String key = new String(permission.keys().key(), UTF_8);
+                revoke(rules, role, key);
+                rules.grants.add(new Grant(role, key, permission.kind()));
+            }
+            case AuthCommand.RevokePermission revoke ->
+                revoke(rules, revoke.role(), new String(revoke.keys().key(), UTF_8));
+            case AuthCommand.Enable _, AuthCommand.Disable _, AuthCommand.AddRole _, AuthCommand.AssignToken _ -> {}
         }
     }
 

@@ -45,18 +45,19 @@ public final class MemberCodec {
 
     /** Writes the type and the fields, without the version. */
     public static CommandWriter write(CommandWriter out, MemberCommand command) {
-        if (command instanceof MemberCommand.AddMember add) {
-            return writeMember(out.rawByte(ADD), add.member());
-        } else if (command instanceof MemberCommand.PublishMember publish) {
-            out.rawByte(PUBLISH).number(publish.memberId()).text(publish.name());
-            return out.list(publish.clientUrls(), CommandWriter::text);
-        } else if (command instanceof MemberCommand.UpdateMember update) {
-            return out.rawByte(UPDATE).number(update.memberId()).list(update.peerUrls(), CommandWriter::text);
-        } else if (command instanceof MemberCommand.ReplaceDataDir replace) {
-            return out.rawByte(REPLACE_DATA_DIR).number(replace.memberId()).number(replace.generation());
-        }
-        return out.rawByte(command instanceof MemberCommand.RemoveMember ? REMOVE : PROMOTE)
-                .number(command.memberId());
+        return switch (command) {
+            case MemberCommand.AddMember add -> writeMember(out.rawByte(ADD), add.member());
+            case MemberCommand.PublishMember publish -> {
+                out.rawByte(PUBLISH).number(publish.memberId()).text(publish.name());
+                yield out.list(publish.clientUrls(), CommandWriter::text);
+            }
+            case MemberCommand.UpdateMember update ->
+                out.rawByte(UPDATE).number(update.memberId()).list(update.peerUrls(), CommandWriter::text);
+            case MemberCommand.ReplaceDataDir replace ->
+                out.rawByte(REPLACE_DATA_DIR).number(replace.memberId()).number(replace.generation());
+            case MemberCommand.RemoveMember _ -> out.rawByte(REMOVE).number(command.memberId());
+            case MemberCommand.PromoteMember _ -> out.rawByte(PROMOTE).number(command.memberId());
+        };
     }
 
     /** Reads the fields of a command of this type. */

@@ -39,12 +39,16 @@ public record MemberTable(List<ClusterMember> members, Set<Long> removedIds) {
                     : refusalOfUrls(add.memberId(), add.member().peerUrls());
         } else if (member == null) {
             return Optional.of(RequestFailure.MEMBER_NOT_FOUND);
-        } else if (command instanceof MemberCommand.PromoteMember && !member.isLearner()) {
-            return Optional.of(RequestFailure.MEMBER_NOT_LEARNER);
-        } else if (command instanceof MemberCommand.UpdateMember update) {
-            return refusalOfUrls(update.memberId(), update.peerUrls());
         }
-        return Optional.empty();
+        return switch (command) {
+            case MemberCommand.PromoteMember _ ->
+                member.isLearner() ? Optional.empty() : Optional.of(RequestFailure.MEMBER_NOT_LEARNER);
+            case MemberCommand.UpdateMember update -> refusalOfUrls(update.memberId(), update.peerUrls());
+            case MemberCommand.AddMember _,
+                    MemberCommand.PublishMember _,
+                    MemberCommand.RemoveMember _,
+                    MemberCommand.ReplaceDataDir _ -> Optional.empty();
+        };
     }
 
     private Optional<RequestFailure> refusalOfUrls(long memberId, List<String> peerUrls) {
@@ -61,23 +65,30 @@ public record MemberTable(List<ClusterMember> members, Set<Long> removedIds) {
         }
         List<ClusterMember> changed = new ArrayList<>(members);
         Set<Long> removed = new HashSet<>(removedIds);
-        if (command instanceof MemberCommand.AddMember add) {
-            changed.add(add.member());
-        } else if (command instanceof MemberCommand.RemoveMember) {
-            changed.remove(find(command.memberId()));
-            removed.add(command.memberId());
-        } else {
-            changed.replaceAll(member -> member.memberId() == command.memberId() ? change(member, command) : member);
+        switch (command) {
+            case MemberCommand.AddMember add -> changed.add(add.member());
+            case MemberCommand.RemoveMember _ -> {
+                changed.remove(find(command.memberId()));
+                removed.add(command.memberId());
+            }
+            case MemberCommand.PublishMember _,
+                    MemberCommand.PromoteMember _,
+                    MemberCommand.UpdateMember _,
+                    MemberCommand.ReplaceDataDir _ ->
+                changed.replaceAll(
+                        member -> member.memberId() == command.memberId() ? change(member, command) : member);
         }
         return new MemberTable(changed, removed);
     }
 
     private static ClusterMember change(ClusterMember member, MemberCommand command) {
-        if (command instanceof MemberCommand.PublishMember publish) {
-            return member.published(publish.name(), publish.clientUrls());
-        } else if (command instanceof MemberCommand.UpdateMember update) {
-            return member.withPeerUrls(update.peerUrls());
-        }
-        return command instanceof MemberCommand.PromoteMember ? member.promoted() : member.withNewDataDir();
+        return switch (command) {
+            case MemberCommand.PublishMember publish -> member.published(publish.name(), publish.clientUrls());
+            case MemberCommand.UpdateMember update -> member.withPeerUrls(update.peerUrls());
+            case MemberCommand.PromoteMember _ -> member.promoted();
+            case MemberCommand.ReplaceDataDir _ -> member.withNewDataDir();
+            case MemberCommand.AddMember _, MemberCommand.RemoveMember _ ->
+                throw new IllegalArgumentException("not a change of one member: " + command);
+        };
     }
 }

@@ -43,14 +43,12 @@ record TxnBranch(boolean succeeded, List<TxnOp> operations, List<TxnBranch> nest
     StoreError firstError(Check<TxnOp.Put> puts, Check<RangeQuery> ranges) {
         int inner = 0;
         for (TxnOp operation : operations) {
-            StoreError error = null;
-            if (operation instanceof TxnOp.Put put) {
-                error = puts.errorOf(put);
-            } else if (operation instanceof RangeQuery range) {
-                error = ranges.errorOf(range);
-            } else if (operation instanceof TxnOp.Txn) {
-                error = nested.get(inner++).firstError(puts, ranges);
-            }
+            StoreError error = switch (operation) {
+                case TxnOp.Put put -> puts.errorOf(put);
+                case RangeQuery range -> ranges.errorOf(range);
+                case TxnOp.Txn _ -> nested.get(inner++).firstError(puts, ranges);
+                case TxnOp.DeleteRange _ -> null;
+            };
             if (error != null) {
                 return error;
             }

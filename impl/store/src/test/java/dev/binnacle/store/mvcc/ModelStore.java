@@ -7,6 +7,7 @@ import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.StoreResponse;
+import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.Compare;
 import dev.binnacle.store.command.RangeQuery;
@@ -90,30 +91,37 @@ public final class ModelStore {
     }
 
     private Result execute(Command command) {
-        if (command instanceof TxnOp.Put put) {
-            StoreError error = errorOf(put);
-            return error == null ? run(put) : new Result.Refused(error);
-        } else if (command instanceof TxnOp.DeleteRange delete) {
-            return run(delete);
-        } else if (command instanceof TxnOp.Txn txn) {
-            StoreError error = errorOf(txn);
-            return error == null ? run(txn) : new Result.Refused(error);
-        } else if (command instanceof Command.Compact compact) {
-            return compact(compact.revision());
-        } else if (command instanceof Command.LeaseGrant grant) {
-            return leases.putIfAbsent(grant.leaseId(), new long[] {grant.ttlSeconds(), 0}) == null
-                    ? new Result.LeaseGrant(grant.leaseId(), grant.ttlSeconds())
-                    : new Result.Refused(StoreError.LEASE_EXISTS);
-        } else if (command instanceof Command.LeaseRevoke revoke) {
-            return revoke(revoke.leaseId());
-        } else if (command instanceof Command.LeaseCheckpoint checkpoint) {
-            for (Command.LeaseCheckpoint.Remaining remaining : checkpoint.leases()) {
-                leases.computeIfPresent(
-                        remaining.leaseId(), (id, times) -> new long[] {times[0], remaining.remainingTtlSeconds()});
+        return switch (command) {
+            case TxnOp.Put put -> {
+                StoreError error = errorOf(put);
+                yield error == null ? run(put) : new Result.Refused(error);
             }
-            return new Result.Done();
-        }
-        throw new AssertionError("not a command on keys or leases: " + command);
+            case TxnOp.DeleteRange delete -> run(delete);
+            case TxnOp.Txn txn -> {
+                StoreError error = errorOf(txn);
+                yield error == null ? run(txn) : new Result.Refused(error);
+            }
+            case Command.Compact compact -> compact(compact.revision());
+            case Command.LeaseGrant(var leaseId, var ttlSeconds) ->
+                leases.putIfAbsent(leaseId, new long[] {ttlSeconds, 0}) == null
+                        ? new Result.LeaseGrant(leaseId, ttlSeconds)
+                        : new Result.Refused(StoreError.LEASE_EXISTS);
+            case Command.LeaseRevoke revoke -> revoke(revoke.leaseId());
+            case Command.LeaseCheckpoint checkpoint -> {
+                for (Command.LeaseCheckpoint.Remaining remaining : checkpoint.leases()) {
+                    leases.computeIfPresent(
+                            remaining.leaseId(), (id, times) -> new long[] {times[0], remaining.remainingTtlSeconds()});
+                }
+                yield new Result.Done();
+            }
+            case Command.RaiseRevision _,
+                    Command.AlarmChange _,
+                    Command.SetClusterVersion _,
+                    Command.SetDowngradeTarget _,
+                    Command.ChangeMembers _,
+                    Command.Authenticated _,
+                    AuthCommand _ -> throw new AssertionError("not a command on keys or leases: " + command);
+        };
     }
 
     private Result compact(long revision) {
@@ -148,17 +156,14 @@ public final class ModelStore {
     /** The first error in the executed branch. */
     private @Nullable StoreError errorOf(TxnOp.Txn txn) {
         for (TxnOp operation : isSuccess(txn) ? txn.success() : txn.failure()) {
-            StoreError error = null;
-            if (operation instanceof TxnOp.Put put) {
-                error = errorOf(put);
-            } else if (operation instanceof RangeQuery query) {
+            StoreError error = switch (operation) {
+                case TxnOp.Put put -> errorOf(put);
                 // Only in a transaction, a negative revision does not mean the newest one.
-                error = query.revision() < 0 && query.revision() < compactRevision
-                        ? StoreError.COMPACTED
-                        : errorOf(query);
-            } else if (operation instanceof TxnOp.Txn inner) {
-                error = errorOf(inner);
-            }
+                case RangeQuery query ->
+                    query.revision() < 0 && query.revision() < compactRevision ? StoreError.COMPACTED : errorOf(query);
+                case TxnOp.Txn inner -> errorOf(inner);
+                case TxnOp.DeleteRange _ -> null;
+            };
             if (error != null) {
                 return error;
             }
@@ -175,16 +180,12 @@ public final class ModelStore {
         List<Result.ResponseOp> responses = new ArrayList<>();
         boolean succeeded = isSuccess(txn);
         for (TxnOp operation : succeeded ? txn.success() : txn.failure()) {
-            Result result;
-            if (operation instanceof TxnOp.Put put) {
-                result = run(put);
-            } else if (operation instanceof TxnOp.DeleteRange delete) {
-                result = run(delete);
-            } else if (operation instanceof RangeQuery query) {
-                result = run(query, newState);
-            } else {
-                result = run((TxnOp.Txn) operation);
-            }
+            Result result = switch (operation) {
+                case TxnOp.Put put -> run(put);
+                case TxnOp.DeleteRange delete -> run(delete);
+                case RangeQuery query -> run(query, newState);
+                case TxnOp.Txn inner -> run(inner);
+            };
             long revision = revision() + (events.isEmpty() ? 0 : 1);
             responses.add(new Result.ResponseOp(result instanceof Result.Txn ? 0 : revision, result));
         }

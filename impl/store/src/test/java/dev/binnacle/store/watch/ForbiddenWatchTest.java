@@ -53,17 +53,18 @@ class ForbiddenWatchTest {
         if (!isReading) {
             return false;
         }
-        if (response instanceof WatchResponse.Events small) {
-            small.events()
-                    .forEach(each -> received.add("event " + each.event().kv().modRevision()));
-        } else if (response instanceof WatchResponse.LargeEvents large) {
-            large.changes()
-                    .read(0, large.changes().size())
-                    .forEach(each -> received.add("event " + each.modRevision()));
-        } else if (response instanceof WatchResponse.Canceled canceled) {
-            received.add(canceled.isForbidden() ? "forbidden" : "canceled");
-        } else if (response instanceof WatchResponse.Progress) {
-            received.add("progress " + response.revision());
+        switch (response) {
+            case WatchResponse.Events small ->
+                small.events()
+                        .forEach(each ->
+                                received.add("event " + each.event().kv().modRevision()));
+            case WatchResponse.LargeEvents large ->
+                large.changes()
+                        .read(0, large.changes().size())
+                        .forEach(each -> received.add("event " + each.modRevision()));
+            case WatchResponse.Canceled canceled -> received.add(canceled.isForbidden() ? "forbidden" : "canceled");
+            case WatchResponse.Progress _ -> received.add("progress " + response.revision());
+            case WatchResponse.Created _, WatchResponse.Refused _ -> {}
         }
         return true;
     }

@@ -80,31 +80,34 @@ final class VerifyingWatchClient implements WatchSink {
     }
 
     private void check(WatchResponse response) {
-        if (response instanceof WatchResponse.Created created) {
-            WatchRequest.Create create = creates.remove();
-            long start = create.startRevision() == 0 ? created.revision() + 1 : create.startRevision();
-            assertThat(watches).doesNotContainKey(created.watchId());
-            WatchPosition watch = new WatchPosition(create, start);
-            assertThat(expectedEvents(watch, created.revision()))
-                    .as("the events that a client would miss if it resumed after %s", created)
-                    .isEmpty();
-            watches.put(created.watchId(), watch);
-        } else if (response instanceof WatchResponse.Refused refused) {
-            creates.remove();
-            assertThat(refused.watchId()).isEqualTo(-1);
-        } else if (response instanceof WatchResponse.Events events) {
-            checkEvents(watch(events.watchId()), events);
-        } else if (response instanceof WatchResponse.Progress progress) {
-            checkProgress(progress);
-        } else if (response instanceof WatchResponse.Canceled canceled) {
-            WatchPosition watch = watch(canceled.watchId());
-            assertThat(canceled.compactRevision() == 0 || watch.nextRevision < canceled.compactRevision())
-                    .as("only a watch of compacted revisions is cancelled: %s at %s", canceled, watch.nextRevision)
-                    .isTrue();
-            assertThat(canceled.compactRevision() == 0 ? expectedEvents(watch, canceled.revision()) : List.of())
-                    .as("the events that a client would miss if it resumed after %s", canceled)
-                    .isEmpty();
-            watches.remove(canceled.watchId());
+        switch (response) {
+            case WatchResponse.Created created -> {
+                WatchRequest.Create create = creates.remove();
+                long start = create.startRevision() == 0 ? created.revision() + 1 : create.startRevision();
+                assertThat(watches).doesNotContainKey(created.watchId());
+                WatchPosition watch = new WatchPosition(create, start);
+                assertThat(expectedEvents(watch, created.revision()))
+                        .as("the events that a client would miss if it resumed after %s", created)
+                        .isEmpty();
+                watches.put(created.watchId(), watch);
+            }
+            case WatchResponse.Refused refused -> {
+                creates.remove();
+                assertThat(refused.watchId()).isEqualTo(-1);
+            }
+            case WatchResponse.Events events -> checkEvents(watch(events.watchId()), events);
+            case WatchResponse.Progress progress -> checkProgress(progress);
+            case WatchResponse.Canceled canceled -> {
+                WatchPosition watch = watch(canceled.watchId());
+                assertThat(canceled.compactRevision() == 0 || watch.nextRevision < canceled.compactRevision())
+                        .as("only a watch of compacted revisions is cancelled: %s at %s", canceled, watch.nextRevision)
+                        .isTrue();
+                assertThat(canceled.compactRevision() == 0 ? expectedEvents(watch, canceled.revision()) : List.of())
+                        .as("the events that a client would miss if it resumed after %s", canceled)
+                        .isEmpty();
+                watches.remove(canceled.watchId());
+            }
+            case WatchResponse.LargeEvents _ -> {}
         }
     }
 

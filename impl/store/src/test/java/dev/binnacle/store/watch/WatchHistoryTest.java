@@ -45,12 +45,16 @@ class WatchHistoryTest implements ForwardingBackend {
 
         @Override
         public boolean offer(WatchResponse response) {
-            if (response instanceof WatchResponse.Events events) {
-                return !isFull && responses.add(events.events().size() + " through " + response.revision());
-            } else if (response instanceof WatchResponse.LargeEvents large) {
-                return !isFull && responses.add(large.changes().size() + " positions through " + response.revision());
-            }
-            return true;
+            return switch (response) {
+                case WatchResponse.Events events ->
+                    !isFull && responses.add(events.events().size() + " through " + response.revision());
+                case WatchResponse.LargeEvents large ->
+                    !isFull && responses.add(large.changes().size() + " positions through " + response.revision());
+                case WatchResponse.Created _,
+                        WatchResponse.Refused _,
+                        WatchResponse.Progress _,
+                        WatchResponse.Canceled _ -> true;
+            };
         }
     }
 

@@ -55,22 +55,22 @@ class WatchLimitsTest {
     }
 
     private static String describe(WatchResponse response) {
-        if (response instanceof Events events) {
-            return events.events().stream()
-                    .map(each -> each.event().kv().modRevision())
-                    .toList()
-                    .toString();
-        }
-        if (response instanceof WatchResponse.LargeEvents large) {
-            return "positions "
-                    + large.changes().read(0, large.changes().size()).stream()
-                            .map(MvccKeyValue::modRevision)
-                            .toList();
-        }
-        if (response instanceof WatchResponse.Canceled canceled) {
-            return (canceled.isOversized() ? "oversized " : "canceled ") + canceled.compactRevision();
-        }
-        return response instanceof WatchResponse.Progress ? "progress " + response.revision() : "created";
+        return switch (response) {
+            case Events events ->
+                events.events().stream()
+                        .map(each -> each.event().kv().modRevision())
+                        .toList()
+                        .toString();
+            case WatchResponse.LargeEvents large ->
+                "positions "
+                        + large.changes().read(0, large.changes().size()).stream()
+                                .map(MvccKeyValue::modRevision)
+                                .toList();
+            case WatchResponse.Canceled canceled ->
+                (canceled.isOversized() ? "oversized " : "canceled ") + canceled.compactRevision();
+            case WatchResponse.Progress _ -> "progress " + response.revision();
+            case WatchResponse.Created _, WatchResponse.Refused _ -> "created";
+        };
     }
 
     private Client watch(long startRevision, WatchRequest.Options options) {

@@ -306,9 +306,11 @@ public final class HistoryVerifier {
                 .flatMap(List::stream)
                 .forEach(step -> ungranted.add(step instanceof EtcdRequest.Put put ? put.lease() : 0L));
         exchanges.forEach(each -> ungranted.add(
-                each.request() instanceof EtcdRequest.Revoke revoke
-                        ? revoke.lease()
-                        : each.request() instanceof EtcdRequest.Grant grant ? grant.lease() : 0L));
+                switch (each.request()) {
+                    case EtcdRequest.Revoke revoke -> revoke.lease();
+                    case EtcdRequest.Grant grant -> grant.lease();
+                    case EtcdRequest.Range _, EtcdRequest.Txn _, EtcdRequest.Compact _ -> 0L;
+                }));
         ungranted.remove(0L);
         for (Exchange each : exchanges) {
             if (each.request() instanceof EtcdRequest.Grant grant
@@ -324,11 +326,11 @@ public final class HistoryVerifier {
     private void addOtherCompactions() {
         Set<Long> revisions = new TreeSet<>();
         for (Exchange each : exchanges) {
-            if (each.request() instanceof EtcdRequest.Compact compact) {
-                revisions.add(compact.at());
-            } else if (each.request() instanceof EtcdRequest.Range range
-                    && each.response().error().equals(EtcdResponse.COMPACTED)) {
-                revisions.add(range.at() + 1);
+            switch (each.request()) {
+                case EtcdRequest.Compact(var at) -> revisions.add(at);
+                case EtcdRequest.Range range
+                when each.response().error().equals(EtcdResponse.COMPACTED) -> revisions.add(range.at() + 1);
+                case EtcdRequest.Range _, EtcdRequest.Txn _, EtcdRequest.Grant _, EtcdRequest.Revoke _ -> {}
             }
         }
         for (Watch watch : watches) {

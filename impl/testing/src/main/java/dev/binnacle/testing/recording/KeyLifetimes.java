@@ -37,13 +37,16 @@ final class KeyLifetimes {
     }
 
     private void add(long revision, EtcdRequest.Step step) {
-        if (step instanceof EtcdRequest.Put put) {
-            Lifetime lifetime = at(put.key(), revision).orElseGet(() -> new Lifetime(put.key(), revision));
-            lifetime.values.put(revision, put.value());
-            lifetime.lease = put.lease();
-            byKey.computeIfAbsent(put.key(), each -> new TreeMap<>()).put(lifetime.created, lifetime);
-        } else if (step instanceof EtcdRequest.Delete delete) {
-            at(delete.key(), revision).ifPresent(lifetime -> lifetime.deleted = revision);
+        switch (step) {
+            case EtcdRequest.Put put -> {
+                Lifetime lifetime = at(put.key(), revision).orElseGet(() -> new Lifetime(put.key(), revision));
+                lifetime.values.put(revision, put.value());
+                lifetime.lease = put.lease();
+                byKey.computeIfAbsent(put.key(), each -> new TreeMap<>()).put(lifetime.created, lifetime);
+            }
+            case EtcdRequest.Delete delete ->
+                at(delete.key(), revision).ifPresent(lifetime -> lifetime.deleted = revision);
+            case EtcdRequest.Get _ -> {}
         }
     }
 
