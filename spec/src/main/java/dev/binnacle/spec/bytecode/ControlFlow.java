@@ -149,7 +149,9 @@ final class ControlFlow {
     private void chooseCase(TypeSwitch head, State state, NavigableMap<Integer, State> waiting) {
         List<List<String>> labels = TypeSwitch.classesByLabel(head.call(), executor.program());
         Value selector = state.variables.getOrDefault(head.selector().var, new Value.Nothing());
-        executor.restrictions().checkClassTest(selector, frame);
+        if (!selector.expr().equals(ZERO)) { // the literal null has no type
+            executor.restrictions().checkClassTest(selector, frame);
+        }
         Expr restart = state.variables
                 .getOrDefault(head.restart().var, new Value.Nothing())
                 .expr();
