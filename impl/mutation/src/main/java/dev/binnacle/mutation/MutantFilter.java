@@ -1,16 +1,20 @@
 package dev.binnacle.mutation;
 
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.JumpInsnNode;
 import org.objectweb.asm.tree.LabelNode;
 import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.VarInsnNode;
 
 /**
  * Leaves out mutations of logging, metrics and assertions, of code that the compiler has written, and those that
@@ -39,6 +43,7 @@ final class MutantFilter {
                 && !LEFT_OUT_CLASSES.matcher(type.name).matches()
                 && !isLeftOut(type, site.method())
                 && !isInLeftOutCall(site.instruction())
+                && !isOfPattern(site.instruction())
                 && !returnsSameConstant(site);
     }
 
@@ -64,6 +69,43 @@ final class MutantFilter {
         return count == 3 // this, the field, return
                 && type.recordComponents != null
                 && type.recordComponents.stream().anyMatch(component -> component.name.equals(method.name));
+    }
+
+    /**
+     * The compiler tests the constant true for a component of a record pattern. In {@code case A _, B _} it tests the
+     * selector again for each type, and would continue the switch if it had none of them.
+     */
+    private static boolean isOfPattern(AbstractInsnNode instruction) {
+        if (!(instruction instanceof JumpInsnNode jump) || jump.getOpcode() != Opcodes.IFEQ) {
+            return false;
+        } else if (jump.getPrevious().getOpcode() == Opcodes.ICONST_1) {
+            return true;
+        }
+        if (jump.getPrevious().getOpcode() != Opcodes.INSTANCEOF
+                || !(jump.getPrevious().getPrevious() instanceof VarInsnNode tested)) {
+            return false;
+        }
+        List<AbstractInsnNode> otherwise = threeFrom(jump.label);
+        if (!(otherwise.getLast() instanceof JumpInsnNode next)) {
+            return false;
+        } else if (next.getOpcode() != Opcodes.GOTO) {
+            return loads(otherwise.getFirst(), tested.var) && isOfPattern(next);
+        }
+        List<AbstractInsnNode> head = threeFrom(next.label);
+        return loads(head.getFirst(), tested.var)
+                && head.getLast() instanceof InvokeDynamicInsnNode call
+                && call.bsm.getOwner().equals("java/lang/runtime/SwitchBootstraps");
+    }
+
+    private static List<AbstractInsnNode> threeFrom(LabelNode label) {
+        return Stream.<AbstractInsnNode>iterate(label, each -> each != null, AbstractInsnNode::getNext)
+                .filter(each -> each.getOpcode() >= 0)
+                .limit(3)
+                .toList();
+    }
+
+    private static boolean loads(AbstractInsnNode instruction, int slot) {
+        return instruction instanceof VarInsnNode load && load.getOpcode() == Opcodes.ALOAD && load.var == slot;
     }
 
     /**

@@ -28,6 +28,35 @@ class MutantGeneratorTest {
                         "mutation/MutatedExample void-method-calls `afterwards.run();`");
     }
 
+    sealed interface Sign {}
+
+    record Plus(long value) implements Sign {}
+
+    record Minus() implements Sign {}
+
+    record Zero() implements Sign {}
+
+    static final class Patterns {
+        private Patterns() {}
+
+        static long valueOf(Sign sign, Sign other) {
+            return switch (sign) {
+                case Plus(long value) -> value;
+                case Minus _ when other instanceof Zero -> 1;
+                case Minus _, Zero _ -> 2;
+            };
+        }
+    }
+
+    @Test
+    void of_a_switch_with_patterns_only_the_guards_and_the_result_are_mutated() throws IOException {
+        assertThat(new MutantGenerator().of(List.of(Patterns.class.getName()), Path.of("src/test/java")))
+                .map(GeneratedMutant::id)
+                .containsExactlyInAnyOrder(
+                        "mutation/MutantGeneratorTest negate-conditionals `case Minus _ when other instanceof Zero -> 1;`",
+                        "mutation/MutantGeneratorTest primitive-returns `return switch (sign) {`");
+    }
+
     @Test
     void a_larger_sample_begins_with_the_smaller_one_of_the_same_seed() throws IOException {
         List<GeneratedMutant> all = exampleMutants();
