@@ -10,9 +10,9 @@
   <description>Measures Binnacle's Raft and its whole server beside Apache Ratis, SOFAJRaft and Aeron Cluster.</description>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <ratis.version>3.3.0</ratis.version>
+    <ratis.version>3.3.1</ratis.version>
     <grpc.version>1.86.0</grpc.version>
   </properties>
 

@@ -5,6 +5,10 @@
   <artifactId>microraft-findings</artifactId>
   <version>1</version>
 
+  <properties>
+    <maven.compiler.release>25</maven.compiler.release>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.microraft</groupId>
