@@ -30,7 +30,8 @@
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-metrics-default</artifactId>
-      <version>${ratis.version}</version>
+      <!-- Maven Central has no later release of this part. -->
+      <version>3.3.0</version>
     </dependency>
     <dependency>
       <groupId>com.alipay.sofa</groupId>
