@@ -54,8 +54,8 @@ var model = porcupine.Model{
 		}
 		return parts
 	},
-	Init: func() interface{} { return int64(absent) },
-	Step: func(state, in, _ interface{}) (bool, interface{}) {
+	Init: func() any { return int64(absent) },
+	Step: func(state, in, _ any) (bool, any) {
 		s, op := state.(int64), in.(*record)
 		switch op.Function {
 		case read:
@@ -72,7 +72,7 @@ var model = porcupine.Model{
 		}
 		return true, s
 	},
-	Hash: func(state interface{}) uint64 { return uint64(state.(int64)) * 0x9E3779B97F4A7C15 },
+	Hash: func(state any) uint64 { return uint64(state.(int64)) * 0x9E3779B97F4A7C15 },
 }
 
 func main() {

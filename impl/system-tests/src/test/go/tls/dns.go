@@ -52,7 +52,7 @@ func lookUp(name string, kind byte) (answers [][]byte, isKnown bool) {
 	}
 	for _, target := range pointerRecords[name] {
 		var labels []byte
-		for _, label := range strings.Split(target, ".") {
+		for label := range strings.SplitSeq(target, ".") {
 			labels = append(append(labels, byte(len(label))), label...)
 		}
 		if kind == typePTR {
