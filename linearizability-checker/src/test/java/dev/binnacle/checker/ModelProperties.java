@@ -111,7 +111,7 @@ class ModelProperties {
         List<String> states = new ArrayList<>(List.of(random.nextInt(4) == 0 ? texts.get(0) : ""));
         int count = 4 + random.nextInt(6);
         for (int client = 0; client < count; client++) {
-            String state = states.get(states.size() - 1);
+            String state = states.getLast();
             String text = texts.get(random.nextInt(texts.size()));
             Outcome outcome = random.nextInt(8) == 0 ? Outcome.UNKNOWN : Outcome.OK;
             Shape shape = switch (random.nextInt(6)) {

@@ -29,7 +29,7 @@ record TableBlock(String kind, String name, Map<String, String> fields, int line
             }
             if (!Character.isWhitespace(line.charAt(0))) {
                 blocks.add(new TableBlock(parts[0], parts[1], new LinkedHashMap<>(), lineNumber));
-            } else if (blocks.isEmpty() || blocks.get(blocks.size() - 1).fields.put(parts[0], parts[1]) != null) {
+            } else if (blocks.isEmpty() || blocks.getLast().fields.put(parts[0], parts[1]) != null) {
                 throw new IllegalArgumentException(
                         "line " + lineNumber + ": no block for this key, or a duplicate key: " + line);
             }

@@ -73,7 +73,7 @@ final class ApiServer implements AutoCloseable {
             if (!process.isAlive() || System.nanoTime() - endNs > 0) {
                 List<String> lines = Files.readAllLines(log);
                 throw new IOException("the API server did not become ready; its log ends with: "
-                        + (lines.isEmpty() ? "" : lines.get(lines.size() - 1)));
+                        + (lines.isEmpty() ? "" : lines.getLast()));
             }
             TimeUnit.MILLISECONDS.sleep(POLL_INTERVAL_MS);
         }

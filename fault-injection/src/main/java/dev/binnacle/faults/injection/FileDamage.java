@@ -87,7 +87,7 @@ final class FileDamage {
     /** Flips a bit among the bytes that were written last, whose entries the database may not have yet. */
     String flipRecentBitOfLog() throws IOException {
         List<Path> segments = filesOf(FileKind.LOG);
-        return flipBit(segments.get(segments.size() - 1), LAST_WRITTEN_BYTES);
+        return flipBit(segments.getLast(), LAST_WRITTEN_BYTES);
     }
 
     String flipBit(FileKind kind) throws IOException {

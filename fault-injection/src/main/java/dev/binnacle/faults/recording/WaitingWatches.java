@@ -59,7 +59,7 @@ public final class WaitingWatches {
             List<Watch.Event> events = events();
             long last = events.isEmpty()
                     ? 0
-                    : events.get(events.size() - 1).keyValue().mod();
+                    : events.getLast().keyValue().mod();
             return due.stream()
                     .filter(change ->
                             change.revision() > last && events.stream().noneMatch(change::isReportedBy))

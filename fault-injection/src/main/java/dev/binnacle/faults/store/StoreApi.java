@@ -89,7 +89,7 @@ public record StoreApi(boolean isKubernetes, Set<Deviation> accepted, boolean ha
             responses.add(new Watch.Response(each.revision(), events, each.isProgress(), each.compacted()));
             reached = events.isEmpty()
                     ? each.revision()
-                    : events.get(events.size() - 1).keyValue().mod();
+                    : events.getLast().keyValue().mod();
             if (hasResumableHeaders && reached < each.revision()) {
                 responses.add(new Watch.Response(each.revision(), List.of(), true, 0));
             }

@@ -88,7 +88,7 @@ public final class BugReports {
             History history = violation.history();
             long first = LostWrites.writtenRevision(history.shape(lost.writes().get(0)));
             long last = LostWrites.writtenRevision(
-                    history.shape(lost.writes().get(lost.writes().size() - 1)));
+                    history.shape(lost.writes().getLast()));
             sentences.add("The store had confirmed "
                     + (first == last ? "revision " + first : "the revisions " + first + " to " + last)
                     + ". A later write got revision " + LostWrites.writtenRevision(history.shape(lost.nextWrite()))
@@ -129,7 +129,7 @@ public final class BugReports {
         if (near.isEmpty()) {
             return "at " + RunClock.seconds(atNs) + ", with no fault at that time";
         }
-        FaultRecord fault = near.get(near.size() - 1);
+        FaultRecord fault = near.getLast();
         String name = switch (fault.affected().fault().split(" ", 2)[0]) {
             case "kill" -> "the kill";
             case "pause" -> "the pause";

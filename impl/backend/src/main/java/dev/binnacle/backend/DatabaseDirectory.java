@@ -124,7 +124,7 @@ final class DatabaseDirectory {
             return List.of();
         }
         older.sort(Comparator.comparingLong(DatabaseDirectory::numberOf));
-        Path newest = older.remove(older.size() - 1);
+        Path newest = older.removeLast();
         long newestIndex = positionOf(newest, config).index();
         for (Path database : older) {
             if (isAfter(database, newestIndex, config)) {

@@ -57,7 +57,7 @@ final class RecordRuns {
 
     /** Gives up when its steps have cost more than they have saved. */
     private static void readRun(RocksFiles files, List<Wanted> run, Reader reader) {
-        Revision end = run.get(run.size() - 1).at.next();
+        Revision end = run.getLast().at.next();
         try (RecordCursor cursor = RangeCursor.records(files, null, Family.RECORDS, run.get(0).at, end, Use.SHORTCUT)) {
             int freeStepCount = STEP_COUNT_MAX;
             for (Wanted next : run) {

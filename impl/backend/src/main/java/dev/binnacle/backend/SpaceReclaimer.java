@@ -136,7 +136,7 @@ final class SpaceReclaimer implements AutoCloseable {
                     merge(
                             family,
                             run.get(0).smallestKey(),
-                            run.get(run.size() - 1).largestKey());
+                            run.getLast().largestKey());
                 }
             }
         }

@@ -98,7 +98,7 @@ class HousekeepingTest {
 
         do {
             pauses.add(check.checkNext());
-        } while (pauses.get(pauses.size() - 1) < FileCheck.PAUSE_MS_MIN);
+        } while (pauses.getLast() < FileCheck.PAUSE_MS_MIN);
 
         assertThat(pauses).endsWith(15_000L).isSubsetOf(0L, 1_500L, 15_000L);
     }

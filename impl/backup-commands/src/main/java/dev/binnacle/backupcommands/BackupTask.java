@@ -75,7 +75,7 @@ abstract class BackupTask implements Callable<Integer> {
             if (folder.timeline().keyId() != 0 && !runs.isEmpty()) {
                 out.println(folder.describeKey() + " is still needed for timeline " + catalog.labelOf(folder)
                         + ", through "
-                        + runs.get(runs.size() - 1).last().describe() + "; "
+                        + runs.getLast().last().describe() + "; "
                         + (folder.hasKey()
                                 ? "it is in " + filesOfKeys.get(folder.key().id())
                                 : "it was not given"));

@@ -77,7 +77,7 @@ final class VerifyCommand extends BackupTask {
         // The verdict is about the timeline that was written last, which need not have the highest number.
         TimelineFolder current = StateFinder.newestTimeline(catalog, System.currentTimeMillis())
                 .filter(timelines::contains)
-                .orElse(timelines.get(timelines.size() - 1));
+                .orElse(timelines.getLast());
         boolean isDamaged = false;
         List<String> remedies = new ArrayList<>();
         printNeededKeys(catalog, out);
@@ -100,7 +100,7 @@ final class VerifyCommand extends BackupTask {
                 remedies.add("try again when the cluster has written a hash");
             }
             if (result.problems().isEmpty() && !result.matches().isEmpty() && !isReadOnly) {
-                record(folder, result.matches().get(result.matches().size() - 1), err);
+                record(folder, result.matches().getLast(), err);
             }
         }
         return printVerdict(isDamaged, silence, exposed(catalog, timelines, backup.key()), remedies, out);
@@ -145,7 +145,7 @@ final class VerifyCommand extends BackupTask {
     private static boolean hasMatchInLastRun(Verifier.Result result, List<Run> runs) {
         return result.matches().stream()
                 .anyMatch(point ->
-                        point.index() >= runs.get(runs.size() - 1).first().index());
+                        point.index() >= runs.getLast().first().index());
     }
 
     private static void print(String label, Verifier.Result result, PrintStream out) {

@@ -237,7 +237,7 @@ final class LongRun {
         List<String> names = target.namesWith("/" + TimelineFolder.nameOfWriter(1)).stream()
                 .filter(name -> name.endsWith("/1"))
                 .toList();
-        return names.get(names.size() - 1).split("/", 2)[0];
+        return names.getLast().split("/", 2)[0];
     }
 
     private boolean isDuringIncident(long timeMs) {

@@ -77,7 +77,7 @@ record Operator(BackupTarget target, VirtualTime time, BackupKey key) {
                 StateFinder.newestTimeline(catalog, time.nowMs()).orElseThrow();
         Verifier.Result result = verify(catalog, folder, sinceMs);
         if (result.problems().isEmpty() && !result.matches().isEmpty()) {
-            Point newest = result.matches().get(result.matches().size() - 1);
+            Point newest = result.matches().getLast();
             folder.noteVerification(new BackupFile.Verification(newest, time.nowMs()));
         }
         return result;

@@ -89,7 +89,7 @@ class RetentionTest {
     void the_last_verified_point_stays_until_a_later_one_is_verified() throws IOException {
         TestStore store = storeAfter(Duration.ofHours(10), TWO_DAYS);
         List<Point> matches = operator().verifySince(0).matches();
-        long verified = matches.get(matches.size() - 1).revision();
+        long verified = matches.getLast().revision();
 
         run(store, Duration.ofDays(4));
         store = store.restart();

@@ -60,7 +60,7 @@ class MemberHealingTest {
                 new ClusterMember(identity.memberId(), "m1", Members.voter(1).peerUrls(), List.of("url"), false);
         var cluster = new ClusterMembers(identity.clusterId(), List.of(self, Members.voter(2), Members.voter(3)));
         List<SentRequest> requests = client.takeRequests();
-        requests.get(requests.size() - 1).answer(PeerRpcCodec.MEMBERS, cluster);
+        requests.getLast().answer(PeerRpcCodec.MEMBERS, cluster);
         member.clock.settle();
         client.takeRequest().answer(PeerRpcCodec.REPLACE_DATA_DIR, new NewGeneration(1, cluster));
         member.clock.settle();

@@ -82,6 +82,6 @@ final class StartedMember {
     }
 
     FakeEnvironment.FakePort clientPort() {
-        return environment.clientPorts.get(environment.clientPorts.size() - 1);
+        return environment.clientPorts.getLast();
     }
 }

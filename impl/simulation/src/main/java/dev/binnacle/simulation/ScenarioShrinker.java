@@ -104,7 +104,7 @@ final class ScenarioShrinker {
 
     private void endEarlier() {
         List<ScenarioAction> actions = smallest.actions();
-        long lastMs = actions.isEmpty() ? 0 : actions.get(actions.size() - 1).atMs();
+        long lastMs = actions.isEmpty() ? 0 : actions.getLast().atMs();
         for (int endMs : new int[] {(int) lastMs, (int) (lastMs + smallest.faultsMs()) / 2}) {
             tryCandidate(smallest.withFaultsMs(endMs));
         }

@@ -101,7 +101,7 @@ record WaitingMembers(SimulatedCluster cluster) {
                 .sorted()
                 .map(number -> number == 0 ? "a member that has never started" : "m" + number)
                 .toList());
-        String last = names.isEmpty() ? "none" : names.remove(names.size() - 1);
+        String last = names.isEmpty() ? "none" : names.removeLast();
         return names.isEmpty() ? last : String.join(", ", names) + " and " + last;
     }
 }

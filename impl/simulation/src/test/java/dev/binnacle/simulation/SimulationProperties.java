@@ -53,7 +53,7 @@ class SimulationProperties {
             @ForAll("actionSequences") List<ScenarioAction> actions,
             @ForAll @IntRange(min = 1, max = 5) int voterCount) {
         int endMs =
-                actions.isEmpty() ? 0 : (int) actions.get(actions.size() - 1).atMs();
+                actions.isEmpty() ? 0 : (int) actions.getLast().atMs();
 
         assertNoViolation(Simulation.run(new SimulationScenario(1, config(voterCount, true, true), endMs, actions)));
     }

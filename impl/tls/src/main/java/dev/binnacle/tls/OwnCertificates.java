@@ -88,7 +88,7 @@ public final class OwnCertificates {
 
     /** Clients may trust another authority than the member does. Then only the certificate itself is checked. */
     private Optional<RefusedCertificateException> verifyAsClient(Instant now) {
-        X500Principal issuer = chain.get(chain.size() - 1).getIssuerX500Principal();
+        X500Principal issuer = chain.getLast().getIssuerX500Principal();
         boolean knowsIssuer = authorities.stream()
                 .anyMatch(each -> each.getSubjectX500Principal().equals(issuer));
         try {

@@ -92,7 +92,7 @@ public record UnknownOperationClasses(
             while (nextExpiry < byExpiry.size() && expiresAt[byExpiry.get(nextExpiry)] < firstCallAt[unknownClass]) {
                 free.add(counterOf[byExpiry.get(nextExpiry++)]);
             }
-            counterOf[unknownClass] = free.isEmpty() ? counterCount++ : free.remove(free.size() - 1);
+            counterOf[unknownClass] = free.isEmpty() ? counterCount++ : free.removeLast();
         }
         return counterCount;
     }

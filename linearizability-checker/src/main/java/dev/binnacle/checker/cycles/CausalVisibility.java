@@ -66,7 +66,7 @@ final class CausalVisibility {
             RecordedTransaction transaction = observations.transactions.get(index);
             if (observations.isCommitted[index]) {
                 List<Integer> session = byClient.computeIfAbsent(transaction.client(), client -> new ArrayList<>());
-                sight.add(session.isEmpty() ? -1 : session.get(session.size() - 1), index, DependencyGraph.WR);
+                sight.add(session.isEmpty() ? -1 : session.getLast(), index, DependencyGraph.WR);
                 if (transaction.isOk()) {
                     session.add(index);
                 } else {

@@ -194,7 +194,7 @@ final class CycleSearch {
             reasons.add(graph.reason(edge));
             nodes.add(graph.target(edge));
         }
-        nodes.remove(nodes.size() - 1);
+        nodes.removeLast();
         String suffix = reasons.contains(DependencyGraph.REAL_TIME)
                 ? "-realtime"
                 : reasons.contains(DependencyGraph.PROCESS) ? "-process" : "";

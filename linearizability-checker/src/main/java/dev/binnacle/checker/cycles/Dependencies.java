@@ -189,7 +189,7 @@ final class Dependencies {
         List<?> shown = first.isRead() ? observations.valuesShown(first) : List.of(first.value());
         return shown.contains(second.value())
                 ? ""
-                : observations.text(shown.isEmpty() ? Nil.NIL : shown.get(shown.size() - 1)) + ", then "
+                : observations.text(shown.isEmpty() ? Nil.NIL : shown.getLast()) + ", then "
                         + observations.text(second.value());
     }
 }

@@ -98,7 +98,7 @@ final class Observations {
             boolean agrees = own == null
                     || (own.isRead()
                             ? own.value().equals(step.value())
-                            : !shown.isEmpty() && shown.get(shown.size() - 1).equals(own.value()));
+                            : !shown.isEmpty() && shown.getLast().equals(own.value()));
             if (!agrees) {
                 add(
                         "internal",
@@ -139,7 +139,7 @@ final class Observations {
             versions.longest = shown;
             versions.longestReader = reader;
         }
-        Object last = shown.isEmpty() ? Nil.NIL : shown.get(shown.size() - 1);
+        Object last = shown.isEmpty() ? Nil.NIL : shown.getLast();
         Versions.Write write = shown.isEmpty() ? null : versions.writeOf.get(last);
         if (write == null) {
             versions.reads.add(new Versions.Read(reader, step, Versions.INITIAL));

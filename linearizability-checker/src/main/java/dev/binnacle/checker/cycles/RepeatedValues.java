@@ -202,7 +202,7 @@ final class RepeatedValues {
     private List<Written> likeliestFirst(List<Written> writes, RecordedTransaction reader) {
         // If all transactions overlap, only the order of the calls gives a hint.
         boolean hasRealTime =
-                reader.returnAt() < transactions.get(transactions.size() - 1).callAt()
+                reader.returnAt() < transactions.getLast().callAt()
                         || transactions.get(0).returnAt() < reader.callAt();
         return writes.stream()
                 .sorted(Comparator.comparingLong(write -> {

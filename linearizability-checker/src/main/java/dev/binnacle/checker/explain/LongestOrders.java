@@ -67,7 +67,7 @@ final class LongestOrders<S> {
                     isStuck = false;
                     path.add(describe(operation) + "; the state is " + specification.describe(next));
                     explore(applied | (1L << index), next);
-                    path.remove(path.size() - 1);
+                    path.removeLast();
                 }
             }
         }

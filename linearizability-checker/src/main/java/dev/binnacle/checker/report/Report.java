@@ -210,7 +210,7 @@ public record Report(
 
         /** A core that fails at its last operation, without attempts. */
         public static Core of(List<Integer> operations) {
-            int failing = operations.isEmpty() ? -1 : operations.get(operations.size() - 1);
+            int failing = operations.isEmpty() ? -1 : operations.getLast();
             return new Core(operations, failing, List.of(), "");
         }
     }

@@ -142,7 +142,7 @@ final class OrderedRequests {
     void appendOperation(int operation) {
         order.add(operation);
         isOrdered[operation] = true;
-        onUndo(() -> isOrdered[order.remove(order.size() - 1)] = false);
+        onUndo(() -> isOrdered[order.removeLast()] = false);
     }
 
     boolean contains(int operation) {
@@ -224,7 +224,7 @@ final class OrderedRequests {
 
     void undoTo(int mark) {
         while (undo.size() > mark) {
-            undo.remove(undo.size() - 1).run();
+            undo.removeLast().run();
         }
     }
 

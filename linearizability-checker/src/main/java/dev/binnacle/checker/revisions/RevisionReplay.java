@@ -268,7 +268,7 @@ final class RevisionReplay {
         }
         List<Integer> operationsShown = contradiction.finding().operations();
         EtcdRequest contradictedRequest =
-                operationsShown.isEmpty() ? null : operations.request(operationsShown.get(operationsShown.size() - 1));
+                operationsShown.isEmpty() ? null : operations.request(operationsShown.getLast());
         while (!choices.isEmpty()) {
             GapChoice choice = withLessLikely(choices.pop());
             int[] remaining = contradictedRequest == null || isThorough
@@ -315,7 +315,7 @@ final class RevisionReplay {
 
     private void rewind(long revision) {
         while (undoBase + undo.size() > revision) {
-            state.undo(undo.remove(undo.size() - 1));
+            state.undo(undo.removeLast());
         }
         unassign(revision, furthestRevision);
     }

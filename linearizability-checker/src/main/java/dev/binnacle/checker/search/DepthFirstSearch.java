@@ -240,7 +240,7 @@ final class DepthFirstSearch implements SearchEngine {
             failedStates.add(choicePoint.event, choicePoint.configuration);
             return false;
         }
-        ConfigurationNode node = alternatives.remove(alternatives.size() - 1);
+        ConfigurationNode node = alternatives.removeLast();
         configuration = node.configuration.clone();
         path = node.path;
         passReturn();

@@ -42,7 +42,7 @@ final class RandomTransactions {
         Object independent = recorder.key();
         List<Map<String, Object>> past =
                 states.computeIfAbsent("" + independent, each -> new ArrayList<>(List.of(Map.of())));
-        Map<String, Object> latest = new HashMap<>(past.get(past.size() - 1));
+        Map<String, Object> latest = new HashMap<>(past.getLast());
         Map<String, Object> view = new HashMap<>(past.get(random.nextInt(past.size())));
         List<Object> argument = new ArrayList<>();
         List<Object> result = new ArrayList<>();
@@ -57,7 +57,7 @@ final class RandomTransactions {
                 Long value = repeatsValues ? random.nextInt(3) : ++lastValue;
                 Object written = repeatsValues && !isList && random.nextInt(6) == 0 ? null : value;
                 argument.add(Arrays.asList(isList ? "append" : "w", key, written));
-                result.add(argument.get(argument.size() - 1));
+                result.add(argument.getLast());
                 Stream.of(view, latest)
                         .forEach(state -> state.put(
                                 key,

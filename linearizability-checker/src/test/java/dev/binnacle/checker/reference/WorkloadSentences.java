@@ -240,7 +240,7 @@ final class WorkloadSentences {
                 "The last read has %, and misses none that was known before its call.%",
                 (facts, parts) -> {
                     List<?> last = WorkloadReference.elements(
-                            facts.reads().get(facts.reads().size() - 1));
+                            facts.reads().getLast());
                     List<?> lacking = facts.calls().stream()
                             .map(Call::argument)
                             .filter(each -> each != null && !last.contains(each))

@@ -44,7 +44,7 @@ final class TimelineFigure {
         List<RunDirectory> runs = new ArrayList<>();
         for (String system : List.of(CampaignRuns.BINNACLE, campaigns.newestEtcd())) {
             List<RunDirectory> attempts = campaigns.of(scenario, system);
-            runs.add(attempts.get(attempts.size() - 1));
+            runs.add(attempts.getLast());
         }
         TimelineFigure figure = new TimelineFigure(runs);
         figure.drawPanel(runs.get(0), 0, Svg.BINNACLE_COLOUR);

@@ -210,7 +210,7 @@ public final class AdaptedRaft implements DrivenRaft, AutoCloseable {
 
     AdapterException failure(String deed) {
         String remarks = lines.remarks();
-        return new AdapterException("after '" + requests.get(requests.size() - 1) + "', the adapter " + deed + "."
+        return new AdapterException("after '" + requests.getLast() + "', the adapter " + deed + "."
                 + (remarks.isBlank()
                         ? ""
                         : " Its standard error ends with:\n" + remarks.indent(2).stripTrailing()));

@@ -39,7 +39,7 @@ final class StepLines {
                             ? "restored " + baseOf(log)
                             : "snapshot-taken " + log.baseIndex() + " " + log.baseIndex());
         }
-        var outputs = new StringBuilder(parts.remove(parts.size() - 1));
+        var outputs = new StringBuilder(parts.removeLast());
         int first = Math.max(log.firstMissingIn(before.log()), log.baseIndex() + 1);
         if (!step.isStart() && first <= log.lastIndex()) {
             outputs.append(" ; persist 1 - - " + first + " " + log.runsFrom(first));

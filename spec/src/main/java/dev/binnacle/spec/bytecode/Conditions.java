@@ -130,10 +130,10 @@ public final class Conditions {
     /** Forgets all conditions but the first ones. */
     void keepFirst(int count) {
         while (all.size() > count) {
-            Condition last = all.remove(all.size() - 1);
+            Condition last = all.removeLast();
             List<Integer> same = byFormula.get(last.formula());
             if (same != null && last.kind() != Kind.REACHED) {
-                same.remove(same.size() - 1);
+                same.removeLast();
             }
         }
     }

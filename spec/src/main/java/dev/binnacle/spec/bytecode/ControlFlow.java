@@ -217,7 +217,7 @@ final class ControlFlow {
         boolean hasTwoOperands = opcode >= Opcodes.IF_ICMPEQ && opcode <= Opcodes.IF_ACMPNE;
         Value top = state.pop();
         if (opcode == Opcodes.IF_ACMPEQ || opcode == Opcodes.IF_ACMPNE) {
-            executor.restrictions().checkIdentity(state.stack.get(state.stack.size() - 1), top, frame);
+            executor.restrictions().checkIdentity(state.stack.getLast(), top, frame);
         }
         Value.Comparison operands = top instanceof Value.Comparison ofLongs
                 ? ofLongs

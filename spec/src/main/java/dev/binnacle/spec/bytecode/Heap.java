@@ -281,6 +281,6 @@ public final class Heap {
 
     static void setElements(State state, Value.Array array, UnaryOperator<Expr> elements) {
         Table content = state.table(array.content());
-        state.set(array.content(), content.with(array.owner(), key -> elements.apply(key.get(key.size() - 1))));
+        state.set(array.content(), content.with(array.owner(), key -> elements.apply(key.getLast())));
     }
 }

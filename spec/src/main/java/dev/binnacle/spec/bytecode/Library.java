@@ -140,7 +140,7 @@ public final class Library {
         }
         Expr first = arguments.isEmpty() ? ZERO : arguments.get(0).expr();
         Expr last =
-                arguments.isEmpty() ? ZERO : arguments.get(arguments.size() - 1).expr();
+                arguments.isEmpty() ? ZERO : arguments.getLast().expr();
         return switch (name) {
             case "Math.min" -> min(first, last);
             case "Math.max" -> max(first, last);

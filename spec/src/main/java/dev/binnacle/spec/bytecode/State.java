@@ -135,7 +135,7 @@ public final class State {
     }
 
     Value pop() {
-        return stack.remove(stack.size() - 1);
+        return stack.removeLast();
     }
 
     /** The uppermost values, the lowest first. */

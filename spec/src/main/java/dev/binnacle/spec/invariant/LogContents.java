@@ -14,7 +14,7 @@ public record LogContents(HardState hardState, SnapshotMeta base, List<Entry> en
     }
 
     long lastTerm() {
-        return entries.isEmpty() ? base.term() : entries.get(entries.size() - 1).term();
+        return entries.isEmpty() ? base.term() : entries.getLast().term();
     }
 
     /** Whether this entry is in the log or covered by the snapshot. */

@@ -36,7 +36,7 @@ final class KeySteps {
         if (named.isEmpty() || steps.size() <= SHORT_RUN_MAX) {
             return kept;
         }
-        List<PageStep> past = steps.subList(0, named.get(named.size() - 1).number);
+        List<PageStep> past = steps.subList(0, named.getLast().number);
         addNewest(kept, past, FAULT_COUNT, step -> step.event.kind().isFault());
         addNewest(kept, past, ELECTION_COUNT, step -> step.electsLeader);
         addNewest(kept, past, CHANGE_COUNT, step -> step.changesMembers);

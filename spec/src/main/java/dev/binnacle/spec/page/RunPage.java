@@ -112,7 +112,7 @@ public final class RunPage {
     public String html() {
         int end = named.isEmpty()
                 ? stepCount()
-                : Math.max(STEP_COUNT_MAX, named.get(named.size() - 1).number + STEPS_AFTER_VIOLATION_MIN);
+                : Math.max(STEP_COUNT_MAX, named.getLast().number + STEPS_AFTER_VIOLATION_MIN);
         List<Object> rows = new ArrayList<>();
         Map<Integer, Object> states = new HashMap<>(steps.firstStates());
         Map<Integer, Object> changedStates = new HashMap<>(states);

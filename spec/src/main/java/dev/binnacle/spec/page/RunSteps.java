@@ -75,7 +75,7 @@ final class RunSteps {
 
     private void addRemark(RunEvent event) {
         if (!steps.isEmpty()) {
-            steps.get(steps.size() - 1)
+            steps.getLast()
                     .remarks
                     .add((event.member() == RunEvent.CLUSTER ? "" : "m" + event.member() + ": ") + event.text());
         }
@@ -109,7 +109,7 @@ final class RunSteps {
             firstStates.computeIfAbsent(event.member(), any -> member.picture());
             return;
         }
-        PageStep step = event.kind() == Kind.CORE_CONTINUED ? steps.get(steps.size() - 1) : newStep(event);
+        PageStep step = event.kind() == Kind.CORE_CONTINUED ? steps.getLast() : newStep(event);
         sentence.add(line, member);
         if (event.kind() == Kind.CORE_FAILED) {
             sentence.addFailure();

@@ -128,7 +128,7 @@ final class StepSentence {
         openWrites.forEach(id -> clauses.add("begins disk write " + id));
         receivers.forEach((message, names) -> clauses.add(
                 "sends " + message + " to " + String.join(", ", names).replaceFirst(", (?=[^,]*$)", " and ")));
-        String last = clauses.remove(clauses.size() - 1);
+        String last = clauses.removeLast();
         return clauses.isEmpty() ? last : String.join(", ", clauses) + ", and " + last;
     }
 }

@@ -65,7 +65,7 @@ public final class ProofMutant {
                     .findFirst()
                     .orElseThrow(() -> broken.get(1).error("unknown conjunct " + broken.get(1)));
             return new Planted(
-                    declarations, model, action, conjunct, ProofRun.parse(parts.get(parts.size() - 1), model));
+                    declarations, model, action, conjunct, ProofRun.parse(parts.getLast(), model));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "the mutant " + name() + " does not fit the model; change it in the file of the mutants, "
@@ -138,7 +138,7 @@ public final class ProofMutant {
             throw new IllegalArgumentException("the run of the mutant " + name() + " does not fit the model: "
                     + (result.isAsExpected() ? "it violates no property" : result.problem())
                     + "; change it in the file of the mutants, line "
-                    + parts.get(parts.size() - 1).line());
+                    + parts.getLast().line());
         }
         StringBuilder text = new StringBuilder(name() + ": " + mistake() + "\n\n");
         try (CounterexampleFinder finder = new CounterexampleFinder(planted.model())) {

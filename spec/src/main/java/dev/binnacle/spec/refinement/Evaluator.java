@@ -236,7 +236,7 @@ final class Evaluator {
 
     private Expr logic(SExpression expression, Scope scope) {
         List<SExpression> rest = expression.rest();
-        SExpression last = rest.get(rest.size() - 1);
+        SExpression last = rest.getLast();
         return switch (expression.head()) {
             case "and" -> and(formulas(rest, scope));
             case "or" -> or(formulas(rest, scope));

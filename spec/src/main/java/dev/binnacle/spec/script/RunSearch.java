@@ -244,7 +244,7 @@ public final class RunSearch {
                         && trial.violation().filter(Outcomes::isException).isPresent();
                 count++) {
             List<Move> moves = trial.moves();
-            Step last = moves.get(moves.size() - 1).step();
+            Step last = moves.getLast().step();
             trial = Trial.replay(raft, trial.settings(), moves.subList(0, moves.size() - 1), false);
             if (last.verb().namesMessage()) {
                 trial.tryStep(new Step(Step.Verb.DROP, last.members(), last.words()));

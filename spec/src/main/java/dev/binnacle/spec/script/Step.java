@@ -125,7 +125,7 @@ public record Step(Verb verb, List<Integer> members, List<String> words) {
 
     /** The number at the end of the line. */
     public int numberOr(int absent) {
-        return words.size() > (kind().isEmpty() ? 0 : 1) ? Integer.parseInt(words.get(words.size() - 1)) : absent;
+        return words.size() > (kind().isEmpty() ? 0 : 1) ? Integer.parseInt(words.getLast()) : absent;
     }
 
     @Override

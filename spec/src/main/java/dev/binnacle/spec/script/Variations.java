@@ -49,7 +49,7 @@ final class Variations {
     /** The same recovery as that of this stuck run, but right before the forbidden step. */
     Trial recoveryBeforeStep(Trial stuck) {
         Trial trial = upTo(Math.max(0, moves.size() - 1));
-        trial.tryAgain(stuck.moves().get(stuck.moves().size() - 1));
+        trial.tryAgain(stuck.moves().getLast());
         return trial;
     }
 
@@ -95,7 +95,7 @@ final class Variations {
         List<Integer> hearers = leadership.majorityAvoiding(Set.of());
         if (count % 2 == 0) {
             leadership.deliverSince(
-                    moves.get(moves.size() - 1).id(),
+                    moves.getLast().id(),
                     packet -> packet.to() == culprit() || hearers.contains(packet.to()));
         }
         if (count % 3 == 2) {
@@ -111,7 +111,7 @@ final class Variations {
 
     /** The member that takes the forbidden step. */
     private int culprit() {
-        return moves.get(moves.size() - 1).step().actor();
+        return moves.getLast().step().actor();
     }
 
     private Trial upTo(int moveCount) {

@@ -74,7 +74,7 @@ public final class Solver implements AutoCloseable {
 
     /** This is no part of the transcript. */
     public boolean isPossible(Question question) {
-        Verdict verdict = check(script.ask(formulasOf(question, DEPTHS.get(DEPTHS.size() - 1))));
+        Verdict verdict = check(script.ask(formulasOf(question, DEPTHS.getLast())));
         evaluate(END_OF_QUESTION);
         return verdict == Verdict.POSSIBLE;
     }
@@ -121,7 +121,7 @@ public final class Solver implements AutoCloseable {
 
     /** The values of {@code shown} in an example for a possible question, which satisfies the wishes where it can. */
     public List<String> exampleOf(Question question, List<Expr> wishes, List<Expr> shown) {
-        List<Expr> formulas = formulasOf(question, DEPTHS.get(DEPTHS.size() - 1));
+        List<Expr> formulas = formulasOf(question, DEPTHS.getLast());
         record(script.define(wishes));
         record(script.define(shown));
         grant(wishes, formulas);

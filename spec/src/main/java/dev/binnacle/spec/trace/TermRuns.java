@@ -14,8 +14,8 @@ public record TermRuns(long count, long lastTerm) {
         List<TermRuns> runs = new ArrayList<>();
         for (String part : text.equals("-") ? new String[0] : text.split(",", -1)) {
             TermRuns run = of(part);
-            boolean continues = !runs.isEmpty() && runs.get(runs.size() - 1).lastTerm == run.lastTerm;
-            runs.add(continues ? new TermRuns(runs.remove(runs.size() - 1).count + run.count, run.lastTerm) : run);
+            boolean continues = !runs.isEmpty() && runs.getLast().lastTerm == run.lastTerm;
+            runs.add(continues ? new TermRuns(runs.removeLast().count + run.count, run.lastTerm) : run);
         }
         return runs;
     }

@@ -30,7 +30,7 @@ final class ChangedAnswers implements AdapterLines {
             List<String> answer = new ArrayList<>();
             do {
                 answer.add(raft.read(waitMax));
-            } while (!answer.get(answer.size() - 1).matches("(ready|state|failed).*"));
+            } while (!answer.getLast().matches("(ready|state|failed).*"));
             unread.addAll(change.apply(answer));
         }
         return unread.remove();

@@ -247,7 +247,7 @@ final class EtcdFollower implements Runnable {
             journaledCompactRevision = compactRevision;
             journal.add(TableChange.ofCompaction(revision, revision, compactRevision));
         }
-        history.add(records.get(records.size() - 1));
+        history.add(records.getLast());
         recorder.record(revision, revision);
     }
 

@@ -24,7 +24,7 @@ public record Timeline(String name, long clusterId, boolean isOfEtcd, long creat
     private static final int SIZE_BYTES = 3 * Long.BYTES + 1;
 
     public static String nameAfter(List<String> earlier, RandomGenerator random) {
-        int number = earlier.isEmpty() ? 1 : numberOf(earlier.get(earlier.size() - 1)) + 1;
+        int number = earlier.isEmpty() ? 1 : numberOf(earlier.getLast()) + 1;
         return String.format(Locale.ROOT, "%06d-%08x", number, random.nextInt());
     }
 

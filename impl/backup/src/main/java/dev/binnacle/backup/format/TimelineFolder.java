@@ -293,7 +293,7 @@ public final class TimelineFolder {
 
     /** @param files of one run, each of which begins at or before the end of those before it */
     public BackupFile.Changes writeMerged(List<SealedChanges> files) throws IOException {
-        BackupFile.Changes last = files.get(files.size() - 1).file();
+        BackupFile.Changes last = files.getLast().file();
         BackupFile.Changes merged = new BackupFile.Changes(
                 last.point(),
                 files.stream().mapToLong(each -> each.file().sizeBytes()).sum(),

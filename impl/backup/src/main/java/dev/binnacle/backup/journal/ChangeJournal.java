@@ -219,7 +219,7 @@ public final class ChangeJournal {
                 from.revision(),
                 pending.points.isEmpty()
                         ? 0
-                        : pending.points.get(pending.points.size() - 1).point.revision());
+                        : pending.points.getLast().point.revision());
         Point reached = from;
         for (Applied applied : pending.points) {
             Point point = times.check(applied.point, applied.atMs);

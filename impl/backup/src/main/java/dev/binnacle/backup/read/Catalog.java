@@ -61,7 +61,7 @@ public final class Catalog {
         }
 
         long endIndex() {
-            return runs.isEmpty() ? 0 : runs.get(runs.size() - 1).last().index();
+            return runs.isEmpty() ? 0 : runs.getLast().last().index();
         }
 
         /** A hash and a heartbeat are written only after the changes through their point. */

@@ -38,8 +38,8 @@ public record Run(
 
     public Point last() {
         return changes.isEmpty()
-                ? bases.get(bases.size() - 1).point()
-                : changes.get(changes.size() - 1).point();
+                ? bases.getLast().point()
+                : changes.getLast().point();
     }
 
     boolean has(long revision) {
@@ -67,7 +67,7 @@ public record Run(
                 addAlone(folder, alone, runs);
             }
             BackupFile previous = alone != null ? alone : before;
-            before = chain.get(chain.size() - 1);
+            before = chain.getLast();
             List<BackupFile.Base> own = new ArrayList<>();
             while (!bases.isEmpty()
                     && bases.element().point().index() <= before.point().index()) {
@@ -92,8 +92,8 @@ public record Run(
     private static void addAlone(TimelineFolder folder, BackupFile.Base base, List<Run> runs) {
         List<BackupFile.Base> same = new ArrayList<>();
         if (!runs.isEmpty()
-                && runs.get(runs.size() - 1).last().index() == base.point().index()) {
-            same.addAll(runs.remove(runs.size() - 1).bases());
+                && runs.getLast().last().index() == base.point().index()) {
+            same.addAll(runs.removeLast().bases());
         }
         same.add(base);
         runs.add(new Run(folder, same, List.of(), Optional.empty()));
@@ -110,7 +110,7 @@ public record Run(
                 chains.add(new ArrayList<>());
             }
             if (file.point().index() > endIndex) {
-                chains.get(chains.size() - 1).add(file);
+                chains.getLast().add(file);
                 endIndex = file.point().index();
             }
         }

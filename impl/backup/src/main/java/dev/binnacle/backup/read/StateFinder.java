@@ -206,7 +206,7 @@ public final class StateFinder {
             long aliveMs = heartbeat
                     .map(Heartbeat::point)
                     .filter(point -> search.isKnown(point)
-                            && point.index() == runs.get(runs.size() - 1).last().index())
+                            && point.index() == runs.getLast().last().index())
                     .map(Point::timeMs)
                     .orElse(0L);
             spans.add(new Span(
@@ -276,9 +276,9 @@ public final class StateFinder {
         Run run = lastRun(folder);
         requireNothingMissingAfter(run);
         List<Run> runs = catalog.runsOf(folder);
-        if (!run.equals(runs.get(runs.size() - 1))) {
+        if (!run.equals(runs.getLast())) {
             warnings.add("the backup goes on to "
-                    + runs.get(runs.size() - 1).last().describe() + ", but has no base for that yet");
+                    + runs.getLast().last().describe() + ", but has no base for that yet");
         }
         return Replay.to(run, new Moment.Newest(), options);
     }

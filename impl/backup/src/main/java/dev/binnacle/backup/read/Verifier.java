@@ -145,7 +145,7 @@ public final class Verifier {
     private void readNewestHash(List<BackupFile.Hash> hashes) throws IOException {
         if (!hashes.isEmpty()) {
             try {
-                contents.put(hashes.get(hashes.size() - 1), folder.readHash(hashes.get(hashes.size() - 1)));
+                contents.put(hashes.getLast(), folder.readHash(hashes.getLast()));
             } catch (DamagedBackupException e) {
                 contents.clear(); // the comparison reports it
             }

@@ -217,7 +217,7 @@ final class TimelineChooser {
     /** Begins a timeline, after {@link #find} has found none. */
     void create() throws IOException {
         BackupSource.Identity identity = context.source().identity();
-        TimelineFolder last = all.isEmpty() ? null : all.get(all.size() - 1);
+        TimelineFolder last = all.isEmpty() ? null : all.getLast();
         if (last != null && !own.contains(last.timeline().name())) {
             boolean wasEtcd = last.timeline().isOfEtcd() && last.timeline().clusterId() == identity.clusterId();
             boolean wasOwn = all.stream()

@@ -78,7 +78,7 @@ final class TimelineTrim {
         }
         long lastIndex = Math.max(
                 folder.newestChanges().map(file -> file.point().index()).orElse(0L),
-                bases.isEmpty() ? 0 : bases.get(bases.size() - 1).point().index());
+                bases.isEmpty() ? 0 : bases.getLast().point().index());
         trim(bases, bases.size(), new Point(Math.max(finishedIndex, lastIndex + 1), 0, 0), kept, verified);
         if (bases.stream().noneMatch(kept::contains) && baseOf(bases, verified).isEmpty()) {
             folder.deleteNotes();
@@ -190,7 +190,7 @@ final class TimelineTrim {
                     .addKeyValue("timeline", folder.timeline().number())
                     .addKeyValue("base-count", old.size())
                     .addKeyValue("from", old.get(0).point().describe())
-                    .addKeyValue("through", old.get(old.size() - 1).point().describe())
+                    .addKeyValue("through", old.getLast().point().describe())
                     .log("retention deletes old bases of the backup, and their changes");
         }
     }

@@ -39,7 +39,7 @@ class AwsSettingsTest {
 
     private FakeS3 server(@Nullable SSLContext tls) throws IOException {
         servers.add(new FakeS3(tls));
-        return servers.get(servers.size() - 1);
+        return servers.getLast();
     }
 
     private static void write(Map<String, String> variables) throws IOException {

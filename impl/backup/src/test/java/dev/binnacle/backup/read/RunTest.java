@@ -69,7 +69,7 @@ class RunTest {
     void missing_files_are_named_by_their_neighbours(String bases, String changes, String before) {
         List<Run> runs = runsOf(bases, changes, -1);
 
-        assertThat(runs.get(runs.size() - 1).missingFiles().orElseThrow())
+        assertThat(runs.getLast().missingFiles().orElseThrow())
                 .matches("the files between 000001-0000000a/" + before + "\\S+ and \\S+007_\\S+ are missing");
     }
 

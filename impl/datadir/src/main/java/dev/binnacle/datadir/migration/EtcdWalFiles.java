@@ -118,7 +118,7 @@ final class EtcdWalFiles implements Closeable {
     }
 
     private WalFile last() {
-        return files.get(files.size() - 1);
+        return files.getLast();
     }
 
     /** Whether the log has all entries of the cluster. */

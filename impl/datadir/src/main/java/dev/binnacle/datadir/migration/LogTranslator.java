@@ -49,7 +49,7 @@ final class LogTranslator {
         long lastTerm() {
             return entries.isEmpty()
                     ? start.term()
-                    : entries.get(entries.size() - 1).term();
+                    : entries.getLast().term();
         }
     }
 

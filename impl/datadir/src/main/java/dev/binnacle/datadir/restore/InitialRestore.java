@@ -126,7 +126,7 @@ public final class InitialRestore implements InitialData {
                     .folder()
                     .timeline();
             return timelines.contains(restored.name())
-                    && (restored.number() == Timeline.numberOf(timelines.get(timelines.size() - 1))
+                    && (restored.number() == Timeline.numberOf(timelines.getLast())
                             || areLaterOnesOfOtherClusters(restored, timelines, target));
         }
     }

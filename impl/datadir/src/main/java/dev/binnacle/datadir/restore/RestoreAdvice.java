@@ -64,7 +64,7 @@ record RestoreAdvice(Catalog catalog, long clusterId, long nowMs) {
         for (TimelineFolder folder : timelines.subList(Math.max(0, timelines.size() - CHOICES_MAX), timelines.size())) {
             List<Run> runs =
                     catalog.runsOf(folder).stream().filter(Run::isRestorable).toList();
-            Run last = runs.get(runs.size() - 1);
+            Run last = runs.getLast();
             choices.add(valueOf(last) + " for " + last.last().describe() + " of the cluster "
                     + Long.toHexString(folder.timeline().clusterId()));
         }

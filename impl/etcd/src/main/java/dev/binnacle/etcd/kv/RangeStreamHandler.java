@@ -319,7 +319,7 @@ public final class RangeStreamHandler {
                     || sentCount == fullQuery.limit()
                     || fullQuery.projection() == Projection.COUNT_ONLY;
             if (!isDone) {
-                MvccKeyValue last = chunk.kvs().get(chunk.kvs().size() - 1);
+                MvccKeyValue last = chunk.kvs().getLast();
                 nextKey = Arrays.copyOf(last.key(), last.key().length + 1);
             }
         }

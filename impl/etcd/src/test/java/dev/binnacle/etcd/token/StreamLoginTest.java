@@ -47,7 +47,7 @@ class StreamLoginTest {
         if (!stream.outcome().equals("open")) {
             return stream.outcome();
         }
-        WatchResponse answer = stream.responses().get(stream.responses().size() - 1);
+        WatchResponse answer = stream.responses().getLast();
         return answer.getCanceled() ? answer.getCancelReason() : "created";
     }
 

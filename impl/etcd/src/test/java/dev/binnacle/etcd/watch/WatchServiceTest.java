@@ -239,7 +239,7 @@ class WatchServiceTest {
         WatchResponse whole = null;
         while (whole == null
                 || fragments.isEmpty()
-                || fragments.get(fragments.size() - 1).getFragment()) {
+                || fragments.getLast().getFragment()) {
             WatchResponse response = client.next();
             if (response.getWatchId() == 1) {
                 whole = response;

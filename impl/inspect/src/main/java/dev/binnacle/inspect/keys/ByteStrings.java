@@ -76,7 +76,7 @@ final class ByteStrings {
             chunkUsedBytes = 0;
         }
         int offset = chunkUsedBytes;
-        System.arraycopy(bytes, 0, chunks.get(chunks.size() - 1), offset, sizeBytes);
+        System.arraycopy(bytes, 0, chunks.getLast(), offset, sizeBytes);
         chunkUsedBytes = Math.min(CHUNK_BYTES, offset + sizeBytes);
         return (long) (chunks.size() - 1) << Integer.SIZE | offset;
     }

@@ -44,7 +44,7 @@ public final class Folder {
         for (int number : paths.sorted()) {
             byte[] path = paths.get(number);
             int common = commonBytes(last, path);
-            while (ends.get(ends.size() - 1) > common) {
+            while (ends.getLast() > common) {
                 close(open, ends, limits);
             }
             openFolders(open, ends, path);
@@ -94,7 +94,7 @@ public final class Folder {
     }
 
     private static void openFolders(Deque<Folder> open, List<Integer> ends, byte[] path) {
-        int start = ends.get(ends.size() - 1);
+        int start = ends.getLast();
         for (int at = Math.max(1, start); at < path.length; at++) {
             if (path[at] == '/') {
                 open.push(new Folder(new String(path, start, at + 1 - start, UTF_8)));
@@ -106,7 +106,7 @@ public final class Folder {
 
     private static void close(Deque<Folder> open, List<Integer> ends, Limits limits) {
         Folder closed = open.pop();
-        ends.remove(ends.size() - 1);
+        ends.removeLast();
         closed.prune(limits);
         open.element().add(closed, limits);
     }
@@ -138,9 +138,9 @@ public final class Folder {
         folders.sort(Comparator.comparingLong(Folder::storedBytes).reversed());
         while (!folders.isEmpty()
                 && (folders.size() > limits.foldersMax
-                        || folders.get(folders.size() - 1).storedBytes < limits.sizeBytesMin)) {
+                        || folders.getLast().storedBytes < limits.sizeBytesMin)) {
             omittedCount++;
-            omittedBytes += folders.remove(folders.size() - 1).storedBytes;
+            omittedBytes += folders.removeLast().storedBytes;
         }
     }
 

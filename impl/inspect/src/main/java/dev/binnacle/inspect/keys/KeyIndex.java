@@ -165,7 +165,7 @@ public final class KeyIndex {
                 top.add(number);
                 if (top.size() >= 2 * limit) {
                     cut(top, limit, value);
-                    smallest = value.applyAsLong(top.get(top.size() - 1));
+                    smallest = value.applyAsLong(top.getLast());
                 }
             }
         }

@@ -39,7 +39,7 @@ class MembershipPaperTest {
 
     private static ConfigurationChange lastDropped(TestNode leader) {
         List<Output.ChangeDropped> dropped = leader.outputs(Output.ChangeDropped.class);
-        return dropped.get(dropped.size() - 1).change();
+        return dropped.getLast().change();
     }
 
     /** An uncommitted change in the log of a new leader counts as the one in flight. */

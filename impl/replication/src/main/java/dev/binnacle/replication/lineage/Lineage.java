@@ -29,7 +29,7 @@ public record Lineage(List<TermSpan> spans, long commitIndex) {
 
     /** An empty log has the term 0 and the index 0. */
     public TermSpan newest() {
-        return spans.isEmpty() ? NO_SPAN : spans.get(spans.size() - 1);
+        return spans.isEmpty() ? NO_SPAN : spans.getLast();
     }
 
     /**

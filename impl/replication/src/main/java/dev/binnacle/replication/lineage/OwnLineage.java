@@ -157,7 +157,7 @@ public final class OwnLineage {
                 terms = new Terms(terms.lineage.extendedTo(entry.index() - 1).with(next));
             }
         }
-        terms.lastIndex = entries.get(entries.size() - 1).index();
+        terms.lastIndex = entries.getLast().index();
     }
 
     // ---- before the log loses entries

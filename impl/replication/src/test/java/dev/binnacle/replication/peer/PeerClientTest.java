@@ -33,7 +33,7 @@ class PeerClientTest {
 
     private Transport open() {
         opened.add(new FakeTransport(clock));
-        return opened.get(opened.size() - 1);
+        return opened.getLast();
     }
 
     private CompletableFuture<PeerClient.Answers> ask(boolean awaitsAll) {

@@ -45,7 +45,7 @@ class SnapshotSendingTest {
     private Input read(long snapshotIndex, long offset) {
         worker.readChunk(new Output.ReadSnapshotChunk(FOLLOWER, snapshotIndex, offset, 4));
         node.clock.settle();
-        return node.inbox.inputs.remove(node.inbox.inputs.size() - 1);
+        return node.inbox.inputs.removeLast();
     }
 
     private String chunk(long snapshotIndex, long offset) {
@@ -55,7 +55,7 @@ class SnapshotSendingTest {
 
     private FakeCopy open() {
         assertThat(read(0, 0)).isEqualTo(UNAVAILABLE);
-        return node.database.copies.get(node.database.copies.size() - 1);
+        return node.database.copies.getLast();
     }
 
     /** Running, complete and failed. */

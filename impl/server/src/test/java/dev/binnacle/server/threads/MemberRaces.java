@@ -50,7 +50,7 @@ final class MemberRaces {
         SocketlessEnvironment second = new SocketlessEnvironment(config, files);
         Member<?> restarted = StoreApplication.start(config, second, new Member.Listener() {});
         View view = read(await("the restart", second.api));
-        assertThat(view.revision()).isBetween(Math.max(acknowledged, watched.get(watched.size() - 1)), 4L);
+        assertThat(view.revision()).isBetween(Math.max(acknowledged, watched.getLast()), 4L);
         stop(restarted);
     }
 

@@ -79,7 +79,7 @@ final class Calls {
                 caller,
                 responses::add,
                 status -> listener.accept(
-                        status.isOk() && !responses.isEmpty() ? responses.get(responses.size() - 1) : null, status));
+                        status.isOk() && !responses.isEmpty() ? responses.getLast() : null, status));
         call.send(request);
         call.halfClose();
         return Optional.of(call);

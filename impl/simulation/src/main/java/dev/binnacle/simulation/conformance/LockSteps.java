@@ -37,7 +37,7 @@ record LockSteps(ClientSession session, ClusterModel model, LeaseSteps leases) {
     private long awaitKey(long lease, String value) {
         awaitChange("a call of a lock or an election puts its key");
         List<MvccKeyValue> records = session.state().records();
-        long used = lease == 0 ? records.get(records.size() - 1).lease() : lease;
+        long used = lease == 0 ? records.getLast().lease() : lease;
         model.keySpace().ttlsByLease().putIfAbsent(used, 60L);
         put(used, value);
         return used;

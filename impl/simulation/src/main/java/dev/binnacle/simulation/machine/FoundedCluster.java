@@ -235,7 +235,7 @@ public final class FoundedCluster {
         /** One volume with other data must keep all members from founding a cluster. */
         @Override
         public Optional<String> otherData() {
-            boolean isLast = machine == machines.get(machines.size() - 1);
+            boolean isLast = machine == machines.getLast();
             return hasOtherData && isLast ? Optional.of("another folder") : Optional.empty();
         }
 

@@ -107,7 +107,7 @@ public final class ReplicatedState {
     }
 
     public long revision() {
-        return records.isEmpty() ? 1 : records.get(records.size() - 1).modRevision();
+        return records.isEmpty() ? 1 : records.getLast().modRevision();
     }
 
     /** When the first member published this revision; the end of time if none has. */

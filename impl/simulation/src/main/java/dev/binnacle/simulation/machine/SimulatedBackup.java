@@ -204,7 +204,7 @@ public final class SimulatedBackup {
         Optional<Point> head = names.isEmpty()
                 ? Optional.empty()
                 : FileKind.CHANGES
-                        .parse(names.get(names.size() - 1).split("/", 2)[1])
+                        .parse(names.getLast().split("/", 2)[1])
                         .map(BackupFile::point);
         if (head.isPresent() && file.fromIndex() > head.get().index()) {
             boolean hasForgotten = limits.orElse(0L) == TINY_JOURNAL
@@ -268,7 +268,7 @@ public final class SimulatedBackup {
                     .replay()
                     .run();
             TimelineFolder folder = run.folder();
-            if (run.bases().get(run.bases().size() - 1).point().revision() < state.revision()) {
+            if (run.bases().getLast().point().revision() < state.revision()) {
                 return Optional.of("has no base of the newest revision");
             }
             if (folder.list(FileKind.CHANGES).size() > MERGE_COUNT + 1) {

@@ -181,7 +181,7 @@ public record Story(List<Step> steps) {
             }
             if (step.verb == Verb.EXPECT && !step.has("service")) {
                 Cause cause = constantOf(Cause.class, step.word(1));
-                step.members().forEach(member -> endings.get(endings.size() - 1).put(member, cause));
+                step.members().forEach(member -> endings.getLast().put(member, cause));
             }
         }
         return endings;

@@ -26,7 +26,7 @@ final class KeyRangeSet {
                 .sorted(Comparator.comparing(KeyRange::key, Arrays::compareUnsigned))
                 .toList();
         for (KeyRange range : ascending) {
-            KeyInterval last = merged.isEmpty() ? null : merged.get(merged.size() - 1);
+            KeyInterval last = merged.isEmpty() ? null : merged.getLast();
             byte[] end = endOf(range);
             if (last == null || compareEnds(last.end, range.key()) < 0) {
                 merged.add(new KeyInterval(range.key(), end));

@@ -98,7 +98,7 @@ public final class EtcdAuthCodec {
 
         byte[] last(int field) {
             List<byte[]> all = all(field);
-            return all.isEmpty() ? EMPTY : all.get(all.size() - 1);
+            return all.isEmpty() ? EMPTY : all.getLast();
         }
 
         List<byte[]> all(int field) {

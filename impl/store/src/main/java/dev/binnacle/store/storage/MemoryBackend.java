@@ -187,7 +187,7 @@ public final class MemoryBackend implements StorageBackend {
     }
 
     private Boundary lastBoundary() {
-        return unflushed.isEmpty() ? flushed : unflushed.get(unflushed.size() - 1);
+        return unflushed.isEmpty() ? flushed : unflushed.getLast();
     }
 
     private Map<byte[], byte[]> table(Table table) {

@@ -116,7 +116,7 @@ final class RecentValues {
     }
 
     private ValueChunk newest() {
-        return chunks.get(chunks.size() - 1);
+        return chunks.getLast();
     }
 
     private ByteBuffer nextBuffer() {

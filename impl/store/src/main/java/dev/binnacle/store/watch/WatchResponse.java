@@ -49,7 +49,7 @@ public sealed interface WatchResponse {
 
         @Override
         public long lastEventRevision() {
-            return events.get(events.size() - 1).event().kv().modRevision();
+            return events.getLast().event().kv().modRevision();
         }
 
         /** The memory that the response takes, approximately. */

@@ -60,7 +60,7 @@ class KeyHistoryTest {
                         .mapToObj(history::changeAt)
                         .toList())
                 .isEqualTo(changes);
-        Change newest = changes.get(changes.size() - 1);
+        Change newest = changes.getLast();
         assertThat(new Change(
                         history.main(), history.sub(), history.createRevision(), history.version(), newest.sizeBytes()))
                 .isEqualTo(newest);
@@ -68,7 +68,7 @@ class KeyHistoryTest {
         assertThat(changes).allMatch(each -> history.contains(each.main(), each.sub()));
         assertThat(changes)
                 .noneMatch(each -> history.contains(each.main() + 1, each.sub()) || history.contains(each.main(), 0));
-        for (long revision = 1; revision <= changes.get(changes.size() - 1).main() + 1; revision++) {
+        for (long revision = 1; revision <= changes.getLast().main() + 1; revision++) {
             int index = indexAt(changes, revision);
             boolean exists = index >= 0 && !changes.get(index).isDelete();
             assertThat(history.indexAt(revision)).isEqualTo(index);
@@ -80,7 +80,7 @@ class KeyHistoryTest {
 
     private static void assertCompactions(List<Change> changes) {
         KeyHistory history = historyOf(changes);
-        for (long revision = 1; revision <= changes.get(changes.size() - 1).main() + 1; revision++) {
+        for (long revision = 1; revision <= changes.getLast().main() + 1; revision++) {
             int first = Math.max(0, indexAt(changes, revision));
             first += changes.get(first).isDelete() && changes.get(first).main() < revision ? 1 : 0;
             first = Math.min(first, indexAt(changes, revision - 1) + 1);

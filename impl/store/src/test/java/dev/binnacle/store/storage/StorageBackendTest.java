@@ -140,7 +140,7 @@ class StorageBackendTest {
                 backend.crash(kept);
                 history.subList(kept + 1, history.size()).clear();
             }
-            assertThat(contents()).isEqualTo(history.get(history.size() - 1));
+            assertThat(contents()).isEqualTo(history.getLast());
         }
     }
 }

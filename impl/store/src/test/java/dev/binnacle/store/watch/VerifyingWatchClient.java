@@ -119,7 +119,7 @@ final class VerifyingWatchClient implements WatchSink {
     private void checkEvents(WatchPosition watch, WatchResponse.Events response) {
         assertThat(response.events()).isNotEmpty();
         long last =
-                response.events().get(response.events().size() - 1).event().kv().modRevision();
+                response.events().getLast().event().kv().modRevision();
         assertThat(response.revision()).isGreaterThanOrEqualTo(last);
         List<Event> expected = expectedEvents(watch, response.revision());
         assertThat(ValueFormatter.of(response.events().stream()

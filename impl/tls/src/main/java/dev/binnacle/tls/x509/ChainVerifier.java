@@ -87,7 +87,7 @@ public final class ChainVerifier {
     }
 
     private boolean findChainThrough(ParsedCertificate issuer, boolean isRoot) {
-        ParsedCertificate last = chain.get(chain.size() - 1);
+        ParsedCertificate last = chain.getLast();
         if (!last.namesAsIssuer(issuer)
                 || chain.stream().anyMatch(issuer::hasSameIdentity)
                 || signatureCheckCount++ >= SIGNATURE_CHECKS_MAX) {
@@ -109,7 +109,7 @@ public final class ChainVerifier {
         }
         chain.add(issuer);
         boolean isFound = isRoot ? isValidChain() : findChain();
-        chain.remove(chain.size() - 1);
+        chain.removeLast();
         return isFound;
     }
 

@@ -86,7 +86,7 @@ final class ScriptedPeers implements Sockets, AutoCloseable {
     }
 
     FarEnd newest() {
-        return connections.get(connections.size() - 1);
+        return connections.getLast();
     }
 
     @Override

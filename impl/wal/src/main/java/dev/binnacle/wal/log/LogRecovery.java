@@ -87,7 +87,7 @@ final class LogRecovery {
         if (openings.isEmpty()) {
             throw new LogDamagedException(fileOf(numbers.get(0)), "does not begin with a valid record");
         }
-        requireConfirmedSegment(openings.get(openings.size() - 1).number, numbers);
+        requireConfirmedSegment(openings.getLast().number, numbers);
         List<SegmentOpening> replaced = removeReplaced(openings);
         LogReplay replay = new LogReplay(snapshotIndexOfLast(openings));
         for (int i = 0; i < openings.size(); i++) {
@@ -109,7 +109,7 @@ final class LogRecovery {
     }
 
     long lastSegment() {
-        return closedSegments.get(closedSegments.size() - 1).number();
+        return closedSegments.getLast().number();
     }
 
     private Path fileOf(long number) {
@@ -185,7 +185,7 @@ final class LogRecovery {
     }
 
     private static long snapshotIndexOfLast(List<SegmentOpening> openings) {
-        SegmentStart last = openings.get(openings.size() - 1).start;
+        SegmentStart last = openings.getLast().start;
         return last == null ? 0 : last.snapshot().index();
     }
 

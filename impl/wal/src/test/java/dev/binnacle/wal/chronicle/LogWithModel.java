@@ -32,7 +32,7 @@ final class LogWithModel {
     }
 
     LogModel newest() {
-        return possibleStates.get(possibleStates.size() - 1);
+        return possibleStates.getLast();
     }
 
     WriteAheadLog log() {

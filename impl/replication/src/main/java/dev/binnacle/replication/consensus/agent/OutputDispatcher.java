@@ -55,7 +55,7 @@ final class OutputDispatcher implements Output.Handler {
     @Override
     public void onApply(Output.Apply apply) {
         List<Entry> entries = apply.entries();
-        state.advanceCommitIndex(entries.get(entries.size() - 1).index());
+        state.advanceCommitIndex(entries.getLast().index());
         applier.enqueueEntries(entries);
     }
 

@@ -23,7 +23,7 @@ final class UnappliedEntries {
         for (Entry entry : entries) {
             batchBytes += entry.sizeBytes();
         }
-        batches.add(new EntryBatch(entries.get(entries.size() - 1).index(), batchBytes));
+        batches.add(new EntryBatch(entries.getLast().index(), batchBytes));
         sizeBytes += batchBytes;
     }
 

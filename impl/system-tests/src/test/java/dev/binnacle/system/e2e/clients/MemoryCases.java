@@ -142,7 +142,7 @@ final class MemoryCases {
     static void connectionClosed(Trial trial) throws Exception {
         var held = trial.programs().hold("app");
         List<Socket> sockets = connect(trial, 2100);
-        Socket last = sockets.get(sockets.size() - 1);
+        Socket last = sockets.getLast();
         if (last.getInputStream().read() != -1) {
             throw new IllegalStateException("the member has not closed the last connection");
         }

@@ -57,7 +57,7 @@ final class Task {
 
     /** @param written the revisions of all events that are due, ascending */
     Outcome asWatch(List<Long> written) {
-        if (revisions.contains(written.get(written.size() - 1))) {
+        if (revisions.contains(written.getLast())) {
             return revisions.containsAll(written) ? Outcome.GOES_ON : Outcome.GAP;
         }
         return withoutProgress();

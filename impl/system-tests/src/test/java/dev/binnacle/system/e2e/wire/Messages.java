@@ -90,7 +90,7 @@ final class Messages {
             List<Long> events = eventRevisionsOf(response);
             long revision = revisionOf(response);
             boolean isLive = !events.isEmpty() && events.get(0) == revision;
-            String content = events.isEmpty() ? "" : " through " + relative(events.get(events.size() - 1));
+            String content = events.isEmpty() ? "" : " through " + relative(events.getLast());
             parts.add(kindOf(response) + (isLive ? " at their revision" : content + " at " + relative(revision)));
         }
         return counted(parts);
