@@ -153,7 +153,7 @@ final class Campaign {
         Map<String, Set<String>> faultsByReason = new TreeMap<>();
         SwarmScenarioGenerator.skippedFaults(environment.missingCapabilities())
                 .forEach((fault, reason) -> faultsByReason
-                        .computeIfAbsent(reason, unused -> new TreeSet<>())
+                        .computeIfAbsent(reason, _ -> new TreeSet<>())
                         .add(fault.split(" ", 2)[0]));
         faultsByReason.forEach(
                 (reason, faults) -> out.println("  skipped: " + String.join(", ", faults) + " (" + reason + ")"));

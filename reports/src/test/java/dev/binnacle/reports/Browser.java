@@ -69,7 +69,7 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
                 new BufferedReader(new InputStreamReader(process.getErrorStream(), StandardCharsets.UTF_8));
         for (String line = err.readLine(); line != null; line = err.readLine()) {
             if (line.startsWith("DevTools listening on ")) {
-                Thread drainThread = new Thread(() -> err.lines().forEach(ignored -> {}), "chromium stderr");
+                Thread drainThread = new Thread(() -> err.lines().forEach(_ -> {}), "chromium stderr");
                 drainThread.setDaemon(true);
                 drainThread.start();
                 Browser browser = new Browser(

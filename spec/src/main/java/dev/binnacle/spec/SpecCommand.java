@@ -287,7 +287,7 @@ public final class SpecCommand extends Subcommand {
     }
 
     private int checkTraces(List<Path> files) {
-        var unused = ProofModel.load("raft"); // reports a mistake in the model before a judge meets it
+        var _ = ProofModel.load("raft"); // reports a mistake in the model before a judge meets it
         try {
             if (isOtherRaft) {
                 return checkOtherTraces(files);

@@ -143,7 +143,7 @@ final class BenchCluster implements AutoCloseable {
     void addLearnerWhileWriting() throws IOException {
         BenchMember leader = leader();
         var address = newAddress("learner", leader.address().tls());
-        var unused = ClusterGrpc.newBlockingStub(leader.channel())
+        var _ = ClusterGrpc.newBlockingStub(leader.channel())
                 .memberAdd(MemberAddRequest.newBuilder()
                         .addPeerURLs(address.peerUrl())
                         .setIsLearner(true)

@@ -143,7 +143,7 @@ final class ClientLoad {
             return;
         }
         long startNs = System.nanoTime();
-        var unused = requests.send(client, number)
+        var _ = requests.send(client, number)
                 .thenRun(() -> {
                     record(startNs);
                     sendNext(client, end);

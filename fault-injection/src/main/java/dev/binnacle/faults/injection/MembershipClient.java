@@ -12,7 +12,6 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -181,7 +180,7 @@ public final class MembershipClient {
                 if (each.getPeerURLsList().stream().anyMatch(peerUrls::contains)) {
                     MemberRemoveRequest request =
                             MemberRemoveRequest.newBuilder().setID(each.getID()).build();
-                    Future<?> unused = cluster.client(contactedMember)
+                    var _ = cluster.client(contactedMember)
                             .clusterFutureStub(CALL_TIMEOUT_MS)
                             .memberRemove(request);
                 }

@@ -94,8 +94,7 @@ public final class WatchLiveness {
                             "transaction",
                             () -> KubernetesWorkload.create(client, key, "w" + clock.nowNs()),
                             findings)
-                    .flatMap(unused ->
-                            clients.repeat(client, "read", () -> client.call(EtcdRequests.get(key)), findings))
+                    .flatMap(_ -> clients.repeat(client, "read", () -> client.call(EtcdRequests.get(key)), findings))
                     .flatMap(EtcdRequests::first);
             if (created.isEmpty()) {
                 return false;

@@ -25,7 +25,7 @@ public final class MemoryPeak implements AutoCloseable {
 
     /** @param phase says what the run does at the moment */
     public void start(CampaignCluster cluster, Supplier<String> phase) {
-        var unused = timer.scheduleWithFixedDelay(
+        var _ = timer.scheduleWithFixedDelay(
                 () -> cluster.members()
                         .forEach(member -> add(
                                 member + " during " + phase.get(),

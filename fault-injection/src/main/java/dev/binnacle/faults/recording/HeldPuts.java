@@ -43,7 +43,7 @@ final class HeldPuts {
                 .filter(Watch.Event::isPut)
                 .map(Watch.Event::keyValue)
                 .forEach(key -> eventRevisions
-                        .computeIfAbsent(new WrittenValue(key.key(), key.value()), unused -> new HashSet<>())
+                        .computeIfAbsent(new WrittenValue(key.key(), key.value()), _ -> new HashSet<>())
                         .add(key.mod()));
     }
 

@@ -89,7 +89,7 @@ public final class RequestCoverage {
     }
 
     private static Attempts attempts(Map<String, Attempts> byName, String name) {
-        return byName.computeIfAbsent(name, unused -> new Attempts());
+        return byName.computeIfAbsent(name, _ -> new Attempts());
     }
 
     private static boolean hasPut(List<EtcdRequest.Step> steps) {

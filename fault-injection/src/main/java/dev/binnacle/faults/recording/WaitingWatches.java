@@ -57,9 +57,7 @@ public final class WaitingWatches {
         /** The changes after the last event. The checker finds those that are missing between events. */
         private List<ConfirmedChange> missing() {
             List<Watch.Event> events = events();
-            long last = events.isEmpty()
-                    ? 0
-                    : events.getLast().keyValue().mod();
+            long last = events.isEmpty() ? 0 : events.getLast().keyValue().mod();
             return due.stream()
                     .filter(change ->
                             change.revision() > last && events.stream().noneMatch(change::isReportedBy))

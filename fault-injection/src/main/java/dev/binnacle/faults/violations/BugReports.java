@@ -87,8 +87,7 @@ public final class BugReports {
         violation.lostWrites().ifPresent(lost -> {
             History history = violation.history();
             long first = LostWrites.writtenRevision(history.shape(lost.writes().get(0)));
-            long last = LostWrites.writtenRevision(
-                    history.shape(lost.writes().getLast()));
+            long last = LostWrites.writtenRevision(history.shape(lost.writes().getLast()));
             sentences.add("The store had confirmed "
                     + (first == last ? "revision " + first : "the revisions " + first + " to " + last)
                     + ". A later write got revision " + LostWrites.writtenRevision(history.shape(lost.nextWrite()))
@@ -98,7 +97,7 @@ public final class BugReports {
         violation.fieldSentence().ifPresent(sentences::add);
         violation
                 .deviation()
-                .filter(unused -> hasStoreFile)
+                .filter(_ -> hasStoreFile)
                 .ifPresent(deviation ->
                         sentences.add("If the store is meant to differ from etcd here, add the line 'accept "
                                 + deviation.word() + "' to its store file."));

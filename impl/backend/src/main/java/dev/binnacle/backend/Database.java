@@ -228,7 +228,7 @@ class Database {
     void close() {
         housekeeping.close();
         if (lock == null) {
-            var unused = files.closed().thenRun(this::deleteReplaced);
+            var _ = files.closed().thenRun(this::deleteReplaced);
             files.release();
             return;
         }

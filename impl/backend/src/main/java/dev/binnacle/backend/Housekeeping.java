@@ -70,7 +70,7 @@ final class Housekeeping implements AutoCloseable {
     /** Called at most once. Until then, all work is done at full speed. */
     void paceBy(Supplier<UpkeepPace> pace) {
         pacer.follow(pace);
-        var unused = pacingThread.scheduleWithFixedDelay(
+        var _ = pacingThread.scheduleWithFixedDelay(
                 () -> run(this::adjustPace), 0, PACE_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 
@@ -148,7 +148,7 @@ final class Housekeeping implements AutoCloseable {
 
     private void schedule(Runnable task, long delayMs) {
         try {
-            var unused = thread.schedule(() -> run(task), delayMs, TimeUnit.MILLISECONDS);
+            var _ = thread.schedule(() -> run(task), delayMs, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             LOG.debug("the database is being closed", e);
         }

@@ -133,10 +133,7 @@ final class SpaceReclaimer implements AutoCloseable {
         if (runs.stream().mapToInt(run -> run.size() - 1).sum() > SMALL_FILE_COUNT_MAX) {
             for (List<SstFileMetaData> run : runs) {
                 if (hasSpaceFor(run.stream().mapToLong(SstFileMetaData::size).sum())) {
-                    merge(
-                            family,
-                            run.get(0).smallestKey(),
-                            run.getLast().largestKey());
+                    merge(family, run.get(0).smallestKey(), run.getLast().largestKey());
                 }
             }
         }

@@ -34,7 +34,7 @@ class CrashSystemTest {
             for (long index = backend.appliedIndex() + 1; true; index++) {
                 BackendFixtures.applyEntry(backend, index);
                 if (index % 700 == 0) {
-                    var unused = backend.defragment();
+                    var _ = backend.defragment();
                 }
                 if (index % 20 == 0) {
                     System.out.println(backend.flushedIndex());

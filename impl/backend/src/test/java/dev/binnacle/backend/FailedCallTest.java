@@ -148,7 +148,7 @@ class FailedCallTest {
             for (int number = 1; hasFailed(scenario, call, error, String.valueOf(number)); number++) {
                 failedCount++;
             }
-            var unused = hasFailed(scenario, call, error, "1+");
+            var _ = hasFailed(scenario, call, error, "1+");
         }
         assertThat(failedCount).isGreaterThan(10);
     }

@@ -84,7 +84,7 @@ final class MetricsPort extends SimpleChannelInboundHandler<HttpRequest> {
         FullHttpResponse response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1, HttpResponseStatus.OK, Unpooled.copiedBuffer(text, UTF_8));
         response.headers().set("content-type", "text/plain; version=0.0.4").set("connection", "close");
-        var unused = context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
+        var _ = context.writeAndFlush(response).addListener(ChannelFutureListener.CLOSE);
     }
 
     private static void append(StringBuilder text, String type, String name, String help, long value) {
@@ -93,6 +93,6 @@ final class MetricsPort extends SimpleChannelInboundHandler<HttpRequest> {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        var unused = context.close();
+        var _ = context.close();
     }
 }

@@ -144,8 +144,7 @@ final class VerifyCommand extends BackupTask {
     /** A match before a gap says nothing about the states after it, which may not even have a base. */
     private static boolean hasMatchInLastRun(Verifier.Result result, List<Run> runs) {
         return result.matches().stream()
-                .anyMatch(point ->
-                        point.index() >= runs.getLast().first().index());
+                .anyMatch(point -> point.index() >= runs.getLast().first().index());
     }
 
     private static void print(String label, Verifier.Result result, PrintStream out) {

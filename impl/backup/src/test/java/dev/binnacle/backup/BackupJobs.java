@@ -163,8 +163,7 @@ final class BackupJobs {
 
     private static Verifier.Result verify(BackupTarget files) throws IOException {
         Catalog catalog = Catalog.read(files, Operator.KEY);
-        return Operator.verify(
-                catalog, catalog.timelines().getLast(), 0);
+        return Operator.verify(catalog, catalog.timelines().getLast(), 0);
     }
 
     private static List<String> namesOf(BackupTarget files) throws IOException {

@@ -153,7 +153,7 @@ final class LongRun {
 
     /** The action runs after the write of the step that has this time. */
     private void at(long timeMs, Action action) {
-        actions.computeIfAbsent(timeMs, unused -> new ArrayList<>()).add(action);
+        actions.computeIfAbsent(timeMs, _ -> new ArrayList<>()).add(action);
     }
 
     // ---- incidents

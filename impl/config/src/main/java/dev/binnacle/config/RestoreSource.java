@@ -33,7 +33,7 @@ public record RestoreSource(
         try {
             Moment moment = momentOf(text.substring(at + 1));
             String url = text.substring(0, at);
-            var unused = BackupUrl.parse(url);
+            var _ = BackupUrl.parse(url);
             return new RestoreSource(text, url, Optional.of(moment), Optional.empty(), keyFile);
         } catch (DateTimeParseException e) {
             throw ConfigException.invalid("--initial-restore must end with @ and a point of 'binnacle backup list', a"

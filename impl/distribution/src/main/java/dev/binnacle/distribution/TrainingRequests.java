@@ -100,7 +100,7 @@ final class TrainingRequests implements AutoCloseable {
                 .setRangeEnd(ByteString.copyFromUtf8("0"))
                 .build();
         for (int list = 0; list < LIST_COUNT; list++) {
-            var unused = KVGrpc.newBlockingStub(withTls)
+            var _ = KVGrpc.newBlockingStub(withTls)
                     .withMaxInboundMessageSize(Integer.MAX_VALUE)
                     .range(all);
         }

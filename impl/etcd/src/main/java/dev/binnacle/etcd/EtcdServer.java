@@ -40,7 +40,7 @@ public final class EtcdServer implements AutoCloseable {
 
     /** Initializes the classes that would delay the first requests. Thread-safe. */
     public static void warmUp() {
-        var unused = Epoll.isAvailable();
+        var _ = Epoll.isAvailable();
         JsonGateway.warmUp();
     }
 

@@ -41,7 +41,7 @@ public final class Shell {
                 .redirectErrorStream(true)
                 .start();
         // Pipes have no timeout, so other threads use them. The write may fail: a command need not read its input.
-        Future<?> unused = inBackground(() -> write(input, process));
+        var _ = inBackground(() -> write(input, process));
         Future<String> ended = inBackground(() -> awaitOutput(process));
         try {
             String output = ended.get(timeout.toNanos(), TimeUnit.NANOSECONDS);

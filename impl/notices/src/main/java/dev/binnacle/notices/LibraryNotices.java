@@ -70,7 +70,7 @@ public final class LibraryNotices {
                     "\n%s\n    %s\n    %s\n".formatted(name, pom.coordinates(), String.join("\n    ", pom.licenses())));
             for (String notice : noticesOf(jar, pom)) {
                 jarsByNotice
-                        .computeIfAbsent(notice.replace("\r", "").strip(), unused -> new TreeSet<>())
+                        .computeIfAbsent(notice.replace("\r", "").strip(), _ -> new TreeSet<>())
                         .add(name);
             }
         }

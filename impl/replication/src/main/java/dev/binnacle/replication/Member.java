@@ -222,7 +222,7 @@ public final class Member<D extends DurableState> {
             throws IOException, StartException {
         try {
             if (restore.names(config)) {
-                var unused = storage.backend().contentHash(); // finds damage before the others give way
+                var _ = storage.backend().contentHash(); // finds damage before the others give way
             }
         } catch (RuntimeException e) {
             storage.close();
@@ -512,7 +512,7 @@ public final class Member<D extends DurableState> {
      */
     private <T> void then(CompletionStage<T> previous, Step<T> next) {
         Phase current = phase;
-        var unused = previous.whenComplete((result, failure) -> worker.execute(() -> {
+        var _ = previous.whenComplete((result, failure) -> worker.execute(() -> {
             if (current == phase && failure == null) {
                 attempt(() -> next.run(result));
             } else if (current == phase) {
@@ -583,7 +583,7 @@ public final class Member<D extends DurableState> {
             return;
         }
         reason.logTo(LOG);
-        var unused = enter(State.ENDED, isGraceful).whenComplete((done, failure) -> {
+        var _ = enter(State.ENDED, isGraceful).whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.error("cannot stop in order", failure);
             }

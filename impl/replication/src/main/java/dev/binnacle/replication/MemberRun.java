@@ -167,7 +167,7 @@ final class MemberRun {
 
     /** Starts the agents and opens the client port. Clients are served after {@link #acceptCalls}. */
     void start() throws StartException {
-        var unused = storage.backend().failure().thenAccept(this::onFailure);
+        var _ = storage.backend().failure().thenAccept(this::onFailure);
         diskAgents = List.of(
                 environment.scheduler().newRunner("store", parts.storeSignal, this::onFailure, context.applier()),
                 environment.scheduler().newRunner("wal", parts.walSignal, this::onFailure, context.wal()));

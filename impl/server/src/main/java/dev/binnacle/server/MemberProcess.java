@@ -139,7 +139,7 @@ public final class MemberProcess {
             }
         });
         // Until then a signal ends the process at once: opening a large store cannot be interrupted.
-        var unused = started.thenRun(() ->
+        var _ = started.thenRun(() ->
                 Runtime.getRuntime().addShutdownHook(new Thread(() -> stopOnSignal(member, giveFilesToOwner), "stop")));
         // After a signal, System.exit waits for the hook, and the process ends by that signal.
         return member.termination().toCompletableFuture().join().exitCode();

@@ -20,7 +20,7 @@ final class RunAsRoot {
         if (!owner.isOtherUser()) {
             return () -> {};
         }
-        var unused = Executors.newSingleThreadScheduledExecutor(task -> {
+        var _ = Executors.newSingleThreadScheduledExecutor(task -> {
                     Thread thread = new Thread(task, "file-owner");
                     thread.setDaemon(true);
                     return thread;

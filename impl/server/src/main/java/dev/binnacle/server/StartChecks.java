@@ -62,7 +62,7 @@ final class StartChecks {
         this.clientPort = config.clientPort();
         check("peer port: ", this::readPeerTls);
         check("", () -> {
-            var unused = AuthenticationFactory.create(config);
+            var _ = AuthenticationFactory.create(config);
         });
         check("client port: ", this::readClientTls);
         check("", () -> TlsCoverage.checkPeerPort(config));
@@ -101,8 +101,7 @@ final class StartChecks {
         TlsFiles files = filesOf(config.peerTls(), "peer", urls);
         PeerTls tls = files == null ? null : new PeerTls(files, config.peerTls().checksAddress());
         // This rejects an https URL without a certificate.
-        var unused =
-                new TransportConfig(0, 0, urls, tls, TransportConfig.Limits.DEFAULT, TransportConfig.Timing.DEFAULT);
+        var _ = new TransportConfig(0, 0, urls, tls, TransportConfig.Limits.DEFAULT, TransportConfig.Timing.DEFAULT);
         if (files != null) { // the transport would read them only after the move from etcd
             files.clientContext();
             if (files.client() != null && urls.stream().anyMatch(PeerUrl::isTls)) {

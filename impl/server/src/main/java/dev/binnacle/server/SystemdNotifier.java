@@ -61,9 +61,9 @@ final class SystemdNotifier {
             LOG.warn("systemd waits for the readiness of this member, but {} cannot be written", socket, sent.cause());
         }
         if (connected.isSuccess()) {
-            var unused = connected.channel().close();
+            var _ = connected.channel().close();
         }
-        var unused = loop.shutdownGracefully(0, TIMEOUT_S, TimeUnit.SECONDS);
+        var _ = loop.shutdownGracefully(0, TIMEOUT_S, TimeUnit.SECONDS);
     }
 
     private static final class IgnoringHandler extends ChannelInboundHandlerAdapter {

@@ -51,7 +51,7 @@ class SystemdNotifierTest {
             assertThat(received.get(30, TimeUnit.SECONDS)).isEqualTo("READY=1");
             systemd.close().sync();
         } finally {
-            var unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+            var _ = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
         }
     }
 

@@ -173,7 +173,7 @@ public final class SimulateCommand extends Subcommand {
             throw usageError("--runs and --minutes must be at least 1");
         }
         try {
-            var unused = ProofModel.load("raft");
+            var _ = ProofModel.load("raft");
         } catch (IllegalArgumentException e) {
             throw usageError(String.valueOf(e.getMessage()));
         }

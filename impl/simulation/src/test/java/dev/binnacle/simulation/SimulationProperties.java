@@ -52,8 +52,7 @@ class SimulationProperties {
     void every_sequence_of_actions_satisfies_the_specification(
             @ForAll("actionSequences") List<ScenarioAction> actions,
             @ForAll @IntRange(min = 1, max = 5) int voterCount) {
-        int endMs =
-                actions.isEmpty() ? 0 : (int) actions.getLast().atMs();
+        int endMs = actions.isEmpty() ? 0 : (int) actions.getLast().atMs();
 
         assertNoViolation(Simulation.run(new SimulationScenario(1, config(voterCount, true, true), endMs, actions)));
     }

@@ -89,7 +89,7 @@ public final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
         Channel connection = (Channel) accepted;
         if (permits.tryAcquire()) {
             open.add(connection);
-            var unused = connection.closeFuture().addListener(closed -> {
+            var _ = connection.closeFuture().addListener(closed -> {
                 open.remove(connection);
                 permits.release();
             });

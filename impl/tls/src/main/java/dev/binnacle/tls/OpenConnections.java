@@ -75,7 +75,7 @@ final class OpenConnections {
         boolean checksCertificates = role == Role.CLIENT ? trust.needsClientCert() : !trust.trustsAllServers();
         if (checksCertificates && !trust.files().isEmpty()) {
             Future<Channel> handshake = handler.handshakeFuture();
-            var unused = handshake.addListener(done -> {
+            var _ = handshake.addListener(done -> {
                 if (done.isSuccess()) {
                     add(handshake.getNow(), handler);
                 }
@@ -89,14 +89,14 @@ final class OpenConnections {
             Connection connection =
                     new Connection(tls, handler.engine().getSession().getPeerCertificates());
             connections.add(connection);
-            var unused = channel.closeFuture().addListener(closed -> connections.remove(connection));
+            var _ = channel.closeFuture().addListener(closed -> connections.remove(connection));
             schedule();
         }
     }
 
     private void schedule() {
         if (!connections.isEmpty() && isScheduled.compareAndSet(false, true)) {
-            var unused = timer.schedule(this::checkAll, INTERVAL_MS, TimeUnit.MILLISECONDS);
+            var _ = timer.schedule(this::checkAll, INTERVAL_MS, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -143,7 +143,7 @@ final class OpenConnections {
                     .addKeyValue("error", e.getMessage())
                     .log("closed a connection whose certificate is no longer trusted");
             // From the channel's end, HTTP/2 would first wait for the open streams.
-            var unused = connection.tls.close();
+            var _ = connection.tls.close();
         }
     }
 }

@@ -47,7 +47,7 @@ final class ReceivedKeyLimit extends ChannelInboundHandlerAdapter {
     /** Takes effect when the handshake of {@code tls} has succeeded. */
     static SslHandler turnOff(SslHandler tls) {
         Future<Channel> handshake = tls.handshakeFuture();
-        var unused = handshake.addListener(done -> {
+        var _ = handshake.addListener(done -> {
             if (done.isSuccess()) {
                 addTo(handshake.getNow(), tls.engine());
             }

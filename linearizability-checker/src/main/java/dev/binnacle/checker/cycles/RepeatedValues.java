@@ -201,9 +201,8 @@ final class RepeatedValues {
     /** The latest write that was called before the read returned is the most likely one. */
     private List<Written> likeliestFirst(List<Written> writes, RecordedTransaction reader) {
         // If all transactions overlap, only the order of the calls gives a hint.
-        boolean hasRealTime =
-                reader.returnAt() < transactions.getLast().callAt()
-                        || transactions.get(0).returnAt() < reader.callAt();
+        boolean hasRealTime = reader.returnAt() < transactions.getLast().callAt()
+                || transactions.get(0).returnAt() < reader.callAt();
         return writes.stream()
                 .sorted(Comparator.comparingLong(write -> {
                     long distance = (long) (hasRealTime ? reader.returnAt() : reader.callAt())

@@ -239,8 +239,7 @@ final class WorkloadSentences {
         forms.add(
                 "The last read has %, and misses none that was known before its call.%",
                 (facts, parts) -> {
-                    List<?> last = WorkloadReference.elements(
-                            facts.reads().getLast());
+                    List<?> last = WorkloadReference.elements(facts.reads().getLast());
                     List<?> lacking = facts.calls().stream()
                             .map(Call::argument)
                             .filter(each -> each != null && !last.contains(each))

@@ -139,8 +139,7 @@ public final class Library {
             throw unknown(name, frame);
         }
         Expr first = arguments.isEmpty() ? ZERO : arguments.get(0).expr();
-        Expr last =
-                arguments.isEmpty() ? ZERO : arguments.getLast().expr();
+        Expr last = arguments.isEmpty() ? ZERO : arguments.getLast().expr();
         return switch (name) {
             case "Math.min" -> min(first, last);
             case "Math.max" -> max(first, last);

@@ -39,7 +39,7 @@ public final class Proof {
 
     /** Proves every check, and plays the runs that show that the model allows what it should. */
     public ProofReport prove() {
-        var unused = model(); // so that a mistake in this file is not taken for one in the runs
+        var _ = model(); // so that a mistake in this file is not taken for one in the runs
         return prove(read(".proof"));
     }
 

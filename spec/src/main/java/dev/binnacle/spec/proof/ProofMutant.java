@@ -64,8 +64,7 @@ public final class ProofMutant {
                     .filter(each -> each.name().equals(broken.get(1).word()))
                     .findFirst()
                     .orElseThrow(() -> broken.get(1).error("unknown conjunct " + broken.get(1)));
-            return new Planted(
-                    declarations, model, action, conjunct, ProofRun.parse(parts.getLast(), model));
+            return new Planted(declarations, model, action, conjunct, ProofRun.parse(parts.getLast(), model));
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     "the mutant " + name() + " does not fit the model; change it in the file of the mutants, "

@@ -95,8 +95,7 @@ final class Variations {
         List<Integer> hearers = leadership.majorityAvoiding(Set.of());
         if (count % 2 == 0) {
             leadership.deliverSince(
-                    moves.getLast().id(),
-                    packet -> packet.to() == culprit() || hearers.contains(packet.to()));
+                    moves.getLast().id(), packet -> packet.to() == culprit() || hearers.contains(packet.to()));
         }
         if (count % 3 == 2) {
             trial.tryStep(Step.of(Verb.CRASH, culprit()));

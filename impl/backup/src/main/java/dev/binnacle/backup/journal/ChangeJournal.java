@@ -217,9 +217,7 @@ public final class ChangeJournal {
         Pending pending = pendingAfter(from, throughIndex);
         RecordQueue records = new RecordQueue(
                 from.revision(),
-                pending.points.isEmpty()
-                        ? 0
-                        : pending.points.getLast().point.revision());
+                pending.points.isEmpty() ? 0 : pending.points.getLast().point.revision());
         Point reached = from;
         for (Applied applied : pending.points) {
             Point point = times.check(applied.point, applied.atMs);

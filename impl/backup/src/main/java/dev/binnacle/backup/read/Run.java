@@ -37,9 +37,7 @@ public record Run(
     }
 
     public Point last() {
-        return changes.isEmpty()
-                ? bases.getLast().point()
-                : changes.getLast().point();
+        return changes.isEmpty() ? bases.getLast().point() : changes.getLast().point();
     }
 
     boolean has(long revision) {
@@ -91,8 +89,7 @@ public record Run(
     /** The bases of an idle store have the same state, so they are one run. */
     private static void addAlone(TimelineFolder folder, BackupFile.Base base, List<Run> runs) {
         List<BackupFile.Base> same = new ArrayList<>();
-        if (!runs.isEmpty()
-                && runs.getLast().last().index() == base.point().index()) {
+        if (!runs.isEmpty() && runs.getLast().last().index() == base.point().index()) {
             same.addAll(runs.removeLast().bases());
         }
         same.add(base);

@@ -277,8 +277,8 @@ public final class StateFinder {
         requireNothingMissingAfter(run);
         List<Run> runs = catalog.runsOf(folder);
         if (!run.equals(runs.getLast())) {
-            warnings.add("the backup goes on to "
-                    + runs.getLast().last().describe() + ", but has no base for that yet");
+            warnings.add(
+                    "the backup goes on to " + runs.getLast().last().describe() + ", but has no base for that yet");
         }
         return Replay.to(run, new Moment.Newest(), options);
     }

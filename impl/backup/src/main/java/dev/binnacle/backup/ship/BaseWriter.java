@@ -226,7 +226,7 @@ final class BaseWriter {
         switch (phase) {
             case Uploading uploading -> uploading.base.cancel(false);
             case Opening opening -> {
-                var unused = opening.snapshot.thenAccept(
+                var _ = opening.snapshot.thenAccept(
                         snapshot -> snapshot.contents().close());
             }
             case Idle _ -> {}

@@ -58,7 +58,7 @@ public final class PointRecorder {
             isReading = true;
             long startMs = clock.nowMs();
             CompletableFuture<Long> read = member.readIndex();
-            var unused = read.whenComplete((index, failure) -> {
+            var _ = read.whenComplete((index, failure) -> {
                 if (failure == null) {
                     isConfirmedLeader = member.isLeader();
                     confirm(isConfirmedLeader ? clock.nowMs() : startMs);

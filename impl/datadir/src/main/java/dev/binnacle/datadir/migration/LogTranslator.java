@@ -47,9 +47,7 @@ final class LogTranslator {
      */
     record TranslatedLog(HardState hardState, SnapshotMeta start, List<Entry> entries, AppliedState applied) {
         long lastTerm() {
-            return entries.isEmpty()
-                    ? start.term()
-                    : entries.getLast().term();
+            return entries.isEmpty() ? start.term() : entries.getLast().term();
         }
     }
 

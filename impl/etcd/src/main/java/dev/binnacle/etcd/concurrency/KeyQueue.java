@@ -120,7 +120,7 @@ public final class KeyQueue {
                     storeResponse == null ? failure != RequestFailure.STOPPED : isAuthOutdated(storeResponse);
             if (mustRetry) {
                 try {
-                    var unused = scheduler.schedule(() -> removeKey(cleanup), RETRY_MS, TimeUnit.MILLISECONDS);
+                    var _ = scheduler.schedule(() -> removeKey(cleanup), RETRY_MS, TimeUnit.MILLISECONDS);
                 } catch (RejectedExecutionException e) {
                     LOG.debug("stopped before the key of a cancelled call was removed; it expires with its lease", e);
                 }

@@ -78,7 +78,7 @@ final class PackedResponses {
             writeFrames(frames, streams.get(i).id(), messages.get(i));
         }
         ChannelFuture written = context.write(frames);
-        var unused = written.addListener(result -> streams.forEach(stream -> handler.closeStream(stream, written)));
+        var _ = written.addListener(result -> streams.forEach(stream -> handler.closeStream(stream, written)));
     }
 
     private static void writeFrames(ByteBuf frames, int streamId, MessageLite message) {

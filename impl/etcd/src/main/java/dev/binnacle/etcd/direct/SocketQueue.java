@@ -55,7 +55,7 @@ public final class SocketQueue extends ChannelInboundHandlerAdapter {
     }
 
     private static void checkLater(ChannelHandlerContext context, ChannelFuture passed, Head head) {
-        var unused = context.executor()
+        var _ = context.executor()
                 .schedule(() -> check(context, passed, head), CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
     }
 

@@ -76,7 +76,7 @@ public final class JsonGateway implements HttpService {
                 .getBytes(StandardCharsets.UTF_8);
         try {
             new JsonRequestReader<>(KVGrpc.getTxnMethod(), request, false).next();
-            var unused = JsonFormat.printer()
+            var _ = JsonFormat.printer()
                     .print(RangeResponse.newBuilder()
                             .setHeader(ResponseHeader.newBuilder().setMemberId(-1))
                             .addKvs(KeyValue.newBuilder().setKey(ByteString.copyFrom(request)))

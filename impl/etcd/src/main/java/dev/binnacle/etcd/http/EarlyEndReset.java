@@ -28,7 +28,7 @@ final class EarlyEndReset extends Http2ConnectionAdapter {
 
     private void resetIfOpen(Http2Stream stream) {
         if (stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL && !stream.isResetSent()) {
-            var unused = handler.resetStream(context, stream.id(), Http2Error.NO_ERROR.code(), context.newPromise());
+            var _ = handler.resetStream(context, stream.id(), Http2Error.NO_ERROR.code(), context.newPromise());
             handler.flush(context);
         }
     }

@@ -215,7 +215,7 @@ public final class HttpExchange {
             closeConnection.run();
         } else if (!isComplete && listener != NO_LISTENER) {
             onDisconnect();
-            var unused = responseWriter.respond(CANCELLED.with(headers));
+            var _ = responseWriter.respond(CANCELLED.with(headers));
         }
     }
 }

@@ -70,7 +70,7 @@ final class InputGate extends ChannelDuplexHandler {
         if (!awaitsTurn) {
             awaitsTurn = true;
             own.channel().config().setAutoRead(false);
-            var unused = own.executor().schedule(() -> takeTurn(own), 0, TimeUnit.NANOSECONDS);
+            var _ = own.executor().schedule(() -> takeTurn(own), 0, TimeUnit.NANOSECONDS);
         }
     }
 

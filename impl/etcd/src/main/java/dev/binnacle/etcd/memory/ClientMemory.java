@@ -186,7 +186,7 @@ public final class ClientMemory {
     private void scheduleCheck() {
         try {
             if (!isCheckScheduled.get() && isCheckScheduled.compareAndSet(false, true)) {
-                var unused = timer.schedule(this::check, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
+                var _ = timer.schedule(this::check, CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS);
             }
         } catch (RejectedExecutionException e) {
             LOG.debug("timer already stopped", e); // all connections are closed

@@ -149,7 +149,7 @@ final class PartSender {
 
     private void retryLater() {
         isWaiting = true;
-        var unused = later(RETRY_INTERVAL_MS, () -> {
+        var _ = later(RETRY_INTERVAL_MS, () -> {
             isWaiting = false;
             proceed();
         });

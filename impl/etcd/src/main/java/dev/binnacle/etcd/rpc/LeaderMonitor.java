@@ -59,9 +59,9 @@ public final class LeaderMonitor {
             leaderChanges.increment();
             hadLeaderLately = true;
         } else if (!scheduler.isShutdown()) {
-            var unusedGrace = scheduler.schedule(
+            var _ = scheduler.schedule(
                     () -> endGrace(notification), leaderlessMsMax / ELECTION_TIMEOUTS_MAX, TimeUnit.MILLISECONDS);
-            var unused = scheduler.schedule(() -> closeStreams(notification), leaderlessMsMax, TimeUnit.MILLISECONDS);
+            var _ = scheduler.schedule(() -> closeStreams(notification), leaderlessMsMax, TimeUnit.MILLISECONDS);
         }
     }
 

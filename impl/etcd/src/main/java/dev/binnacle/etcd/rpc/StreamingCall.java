@@ -202,7 +202,7 @@ public final class StreamingCall<R> {
         Status status = Refusal.forMethod(serverCall.getMethodDescriptor().getFullMethodName(), cause);
         if (!isClosed) {
             Consumer<Status> task = beforeStatus;
-            beforeStatus = ignored -> {}; // if the task fails, the stream is closed without it
+            beforeStatus = _ -> {}; // if the task fails, the stream is closed without it
             task.accept(status);
         }
         if (markClosed(status.getCode())) {
@@ -225,7 +225,7 @@ public final class StreamingCall<R> {
 
     /** As {@link #close}, but the client does not receive what it has not read yet, and its memory is freed. */
     private void reset(Status status) {
-        beforeStatus = ignored -> {};
+        beforeStatus = _ -> {};
         close(status);
         eventLoop.execute(reset); // after gRPC has written the status
     }

@@ -25,7 +25,7 @@ public final class FullSocket {
     /** @param fullMs for how long the socket has taken nothing before the reset */
     FullSocket(long fullMs) {
         connection.freezeTime();
-        var unused = connection.writeAndFlush(part);
+        var _ = connection.writeAndFlush(part);
         advanceMs(fullMs);
         SocketQueue.closeIfStuck(connection.pipeline().firstContext());
     }

@@ -86,7 +86,7 @@ class TokenCookieTest {
                     }
                 })
                 .get();
-        var unused = socket.sendText(RANGE, true); // a refusal may close the socket first
+        var _ = socket.sendText(RANGE, true); // a refusal may close the socket first
         return answer.get(60, TimeUnit.SECONDS);
     }
 }

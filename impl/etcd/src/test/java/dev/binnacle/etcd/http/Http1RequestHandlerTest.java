@@ -45,7 +45,7 @@ class Http1RequestHandlerTest {
 
     @Test
     void a_pending_request_is_answered_before_the_connection_closes() {
-        var unused = connection.close();
+        var _ = connection.close();
         assertThat(connection.isOpen()).isTrue();
 
         exchanges.get(0).respond(HttpResponse.text(200, "done"));
@@ -76,7 +76,7 @@ class Http1RequestHandlerTest {
 
     @Test
     void a_forced_close_does_not_wait() {
-        var unused = connection.close();
+        var _ = connection.close();
         connection.writeOutbound("now");
 
         assertThat(connection.isOpen()).isFalse();

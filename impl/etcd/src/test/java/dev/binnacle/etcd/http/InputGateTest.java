@@ -167,7 +167,7 @@ class InputGateTest {
         gate.setClosed(true);
         ByteBuf bytes = deliver(1, 2);
 
-        var unused = connection.close();
+        var _ = connection.close();
 
         assertThat(events).isEmpty();
         assertThat(bytes.refCnt()).isZero();

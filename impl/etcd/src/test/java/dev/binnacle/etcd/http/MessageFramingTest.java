@@ -52,7 +52,7 @@ class MessageFramingTest {
         ChannelHandlerContext context = channel.pipeline().context(handler);
         for (int i = 0; i < count; i++) {
             ByteBuf message = Unpooled.wrappedBuffer(new byte[sizeBytes]);
-            var unused = handler.encoder().writeData(context, streamId, message, 0, false, context.newPromise());
+            var _ = handler.encoder().writeData(context, streamId, message, 0, false, context.newPromise());
         }
     }
 

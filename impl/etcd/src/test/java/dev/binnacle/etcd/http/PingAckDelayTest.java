@@ -30,7 +30,7 @@ class PingAckDelayTest {
     }
 
     private void send(String hex) {
-        var unused = channel.writeAndFlush(frame(hex));
+        var _ = channel.writeAndFlush(frame(hex));
     }
 
     private void advanceMs(long durationMs) {
@@ -72,8 +72,8 @@ class PingAckDelayTest {
         String half = "00".repeat(1 << 16);
         send(PING_ACK);
 
-        var unusedHeader = channel.write(frame(header));
-        var unusedHalf = channel.write(frame(half));
+        var _ = channel.write(frame(header));
+        var _ = channel.write(frame(half));
         send(half);
 
         assertThat(channel.outboundMessages())
@@ -84,7 +84,7 @@ class PingAckDelayTest {
     void content_that_looks_like_an_acknowledgement_keeps_its_place() {
         String header = "000011000000000001";
 
-        var unused = channel.write(frame(header));
+        var _ = channel.write(frame(header));
         send(PING_ACK);
 
         assertThat(channel.outboundMessages()).containsExactly(frame(header), frame(PING_ACK));
@@ -105,7 +105,7 @@ class PingAckDelayTest {
         ByteBuf ack = frame(PING_ACK);
         var written = channel.writeAndFlush(ack);
 
-        var unused = channel.close();
+        var _ = channel.close();
 
         assertThat(ack.refCnt()).isZero();
         assertThat(written.isDone()).isTrue();

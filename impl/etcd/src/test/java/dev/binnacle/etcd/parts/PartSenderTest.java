@@ -195,7 +195,7 @@ class PartSenderTest {
         advanceMs(9_000);
         slow.read();
         for (int count = 0; count < 32; count++) {
-            var unused = new Client(5, PART_BYTES); // the last ones wait for memory
+            var _ = new Client(5, PART_BYTES); // the last ones wait for memory
         }
 
         for (int part = 1; part < 8; part++) {

@@ -237,9 +237,7 @@ class WatchServiceTest {
 
         List<WatchResponse> fragments = new ArrayList<>();
         WatchResponse whole = null;
-        while (whole == null
-                || fragments.isEmpty()
-                || fragments.getLast().getFragment()) {
+        while (whole == null || fragments.isEmpty() || fragments.getLast().getFragment()) {
             WatchResponse response = client.next();
             if (response.getWatchId() == 1) {
                 whole = response;

@@ -169,7 +169,7 @@ public final class DiagnoseCommand extends Subcommand {
                                 reading.failure().isEmpty())
                         .thenComparing(ClusterFacts.Reading::isOfLeader))
                 .ifPresent(reading -> {
-                    var unused = collector.readerOf(reading).loggedIn().thenAccept(prefixes::watch);
+                    var _ = collector.readerOf(reading).loggedIn().thenAccept(prefixes::watch);
                 });
     }
 

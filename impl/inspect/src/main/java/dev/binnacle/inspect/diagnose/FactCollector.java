@@ -79,7 +79,7 @@ final class FactCollector implements AutoCloseable {
     private static CompletableFuture<Reading> start(
             EndpointReader reader, int timeoutMs, BlockingQueue<Optional<Calls>> answers) {
         CompletableFuture<Calls> calls = reader.call(timeoutMs);
-        var unused = calls.whenComplete((answer, failure) -> answers.add(Optional.ofNullable(answer)));
+        var _ = calls.whenComplete((answer, failure) -> answers.add(Optional.ofNullable(answer)));
         return reader.read(calls, timeoutMs);
     }
 
@@ -132,7 +132,7 @@ final class FactCollector implements AutoCloseable {
     @Override
     public void close() {
         readers.values().forEach(EndpointReader::close);
-        var unused = loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+        var _ = loops.shutdownGracefully(0, 0, TimeUnit.SECONDS);
         threads.shutdownNow();
     }
 }

@@ -88,7 +88,7 @@ record MetricsPage(int status, String text, OptionalLong certificateExpirySecond
             request.headers()
                     .set(HttpHeaderNames.HOST, endpoint.authority())
                     .set(HttpHeaderNames.ACCEPT_ENCODING, "gzip");
-            var unused = context.writeAndFlush(request);
+            var _ = context.writeAndFlush(request);
         }
 
         @Override
@@ -107,7 +107,7 @@ record MetricsPage(int status, String text, OptionalLong certificateExpirySecond
                 page.complete(new MetricsPage(
                         response.status().code(), new String(text.readNBytes(BYTES_MAX), UTF_8), expiry));
             }
-            var unused = context.close();
+            var _ = context.close();
         }
 
         @Override
@@ -120,7 +120,7 @@ record MetricsPage(int status, String text, OptionalLong certificateExpirySecond
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             page.completeExceptionally(cause);
-            var unused = context.close();
+            var _ = context.close();
         }
     }
 }

@@ -137,8 +137,7 @@ public final class Folder {
     private void prune(Limits limits) {
         folders.sort(Comparator.comparingLong(Folder::storedBytes).reversed());
         while (!folders.isEmpty()
-                && (folders.size() > limits.foldersMax
-                        || folders.getLast().storedBytes < limits.sizeBytesMin)) {
+                && (folders.size() > limits.foldersMax || folders.getLast().storedBytes < limits.sizeBytesMin)) {
             omittedCount++;
             omittedBytes += folders.removeLast().storedBytes;
         }

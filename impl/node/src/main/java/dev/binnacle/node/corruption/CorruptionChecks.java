@@ -115,7 +115,7 @@ public final class CorruptionChecks {
         if (!isLarge) {
             return check;
         }
-        var unused = check.exceptionally(failure -> {
+        var _ = check.exceptionally(failure -> {
             LOG.warn("the initial corruption check could not finish: {}", failure.getMessage());
             return null;
         });
@@ -165,7 +165,7 @@ public final class CorruptionChecks {
     private void startComparison(Supplier<CompletableFuture<Void>> comparison) {
         if (!isComparing) {
             isComparing = true;
-            var unused = CompletableFuture.completedFuture(comparison)
+            var _ = CompletableFuture.completedFuture(comparison)
                     .thenComposeAsync(Supplier::get, hasher)
                     .whenComplete((done, failure) -> {
                         isComparing = false;

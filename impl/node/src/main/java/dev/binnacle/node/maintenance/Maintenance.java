@@ -74,7 +74,7 @@ public final class Maintenance implements MaintenanceApi {
     @Override
     public void defragment(ResponseCallback<Boolean> callback) {
         store.executeOrRefuse(callback, agent -> {
-            var unused = agent.backend().defragment().whenComplete((done, exception) -> {
+            var _ = agent.backend().defragment().whenComplete((done, exception) -> {
                 if (exception == null) {
                     callback.succeed(true);
                 } else {
@@ -102,7 +102,7 @@ public final class Maintenance implements MaintenanceApi {
         awaitingHash.removeAll(callbacks::add);
         isHashing = !callbacks.isEmpty();
         if (isHashing) {
-            var unused = agent.backend()
+            var _ = agent.backend()
                     .openState()
                     .thenApplyAsync(Maintenance::hashOf, hasher)
                     .whenComplete((hash, exception) -> {
@@ -128,7 +128,7 @@ public final class Maintenance implements MaintenanceApi {
     public void copyDatabase(ResponseCallback<DatabaseCopy> callback) {
         store.executeOrRefuse(callback, agent -> {
             String version = agent.view().clusterVersion();
-            var unused = agent.backend().openEtcdDatabase().whenComplete((copy, exception) -> {
+            var _ = agent.backend().openEtcdDatabase().whenComplete((copy, exception) -> {
                 if (exception == null) {
                     callback.succeed(new DatabaseCopy(copy, copy.sizeBytes(), version));
                 } else {

@@ -14,7 +14,7 @@ class AutoCompactionTest {
 
     private static BareNode leader(String mode, String retention) {
         BareNode node = new BareNode("auto-compaction-mode=" + mode, "auto-compaction-retention=" + retention);
-        var unused = new RevisionCompactor(node.context);
+        var _ = new RevisionCompactor(node.context);
         node.start();
         node.lead();
         return node;

@@ -204,7 +204,7 @@ class RevisionCompactorTest {
         restarted.put(2);
         restarted.apply(new Command.Compact(3));
 
-        var unused = new RevisionCompactor(restarted.context);
+        var _ = new RevisionCompactor(restarted.context);
         restarted.clock.settle();
 
         assertThat(restarted.context.store().keySpace().finishedCompactRevision())

@@ -47,7 +47,7 @@ class CorruptionChecksTest {
     private void start(String... flags) {
         node = new BareNode(flags);
         checks = new CorruptionChecks(node.context);
-        var unused = new RevisionCompactor(node.context);
+        var _ = new RevisionCompactor(node.context);
         node.start();
         node.addMembers(Members.voters(1, 2, 3));
         node.lead();

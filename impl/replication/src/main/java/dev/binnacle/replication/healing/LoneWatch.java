@@ -143,13 +143,13 @@ public final class LoneWatch {
         }
         Callers callers = admission.callers();
         CompletableFuture<?> asked = listened.thenCompose(done -> ask(callers.take(), false));
-        var unused = asked.thenCompose(done -> callers.awaitCall()).thenRunAsync(this::askNextCallers, worker);
+        var _ = asked.thenCompose(done -> callers.awaitCall()).thenRunAsync(this::askNextCallers, worker);
         return unlessObjected(asked);
     }
 
     private void askNextCallers() {
         if (!objection.isDone()) {
-            var unused = askCallers();
+            var _ = askCallers();
             listened = worker.sleep(PAUSE);
         }
     }

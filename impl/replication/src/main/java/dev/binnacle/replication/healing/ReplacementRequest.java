@@ -151,7 +151,7 @@ public final class ReplacementRequest {
         }
         for (URI url : List.copyOf(urls)) {
             if (asked.add(url)) {
-                var unused = client.askForMembers(List.of(url), TIMEOUT, false)
+                var _ = client.askForMembers(List.of(url), TIMEOUT, false)
                         .thenAccept(answers -> onMembers(url, answers.replies().get(url)));
             }
         }

@@ -122,7 +122,7 @@ public final class Bootstrap {
             Consumer<RescuePeers> onFollow) {
         ForceCheck ofData = new ForceCheck(config, files, client.addresses());
         RescuePeers peers = new RescuePeers(config, ofData);
-        var unused = client.askForMembers(peers.urlsToAsk(), REQUEST_TIMEOUT, true)
+        var _ = client.askForMembers(peers.urlsToAsk(), REQUEST_TIMEOUT, true)
                 .thenAccept(all -> run(() -> {
                     Answers answers = peers.participants(all);
                     Optional<String> obstacle = rule.obstacle(answers, peers.leftOut(all), clock.wallTimeMs())
@@ -221,7 +221,7 @@ public final class Bootstrap {
     private void ask(FoundingRounds rounds, InitialData data) {
         rounds.addCallers(callers.take());
         long deadlineNs = clock.nowNs() + REQUEST_TIMEOUT.toNanos();
-        var unused = client.askForMembers(rounds.urlsToAsk(), REQUEST_TIMEOUT, rounds.awaitsAll())
+        var _ = client.askForMembers(rounds.urlsToAsk(), REQUEST_TIMEOUT, rounds.awaitsAll())
                 .thenAccept(answers -> run(() -> follow(
                         rounds.decide(answers, clock.nowNs() - deadlineNs >= 0, otherData(data)), rounds, data)));
     }
@@ -326,7 +326,7 @@ public final class Bootstrap {
 
     private void askForAddition(WalIdentity removed, List<URI> urls) throws StartException {
         report("it was removed from the cluster. Stop it, or add it again with etcdctl member add");
-        var unused = client.askForMembers(urls, REQUEST_TIMEOUT, true)
+        var _ = client.askForMembers(urls, REQUEST_TIMEOUT, true)
                 .thenAccept(answers -> run(() -> {
                     for (ClusterMembers cluster : answers.clusters().values()) {
                         client.addresses()

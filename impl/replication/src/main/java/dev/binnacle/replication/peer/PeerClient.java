@@ -64,7 +64,7 @@ public final class PeerClient implements AutoCloseable {
         CompletableFuture<Answers> result = new CompletableFuture<>();
         AtomicInteger remaining = new AtomicInteger(urls.size());
         for (URI url : urls) {
-            var unused = request(url, PeerRpcCodec.MEMBERS, true, timeout)
+            var _ = request(url, PeerRpcCodec.MEMBERS, true, timeout)
                     .thenApply(PeerRpcCodec.MEMBERS.reply().decoder())
                     .whenComplete((cluster, failure) -> {
                         if (failure == null) {

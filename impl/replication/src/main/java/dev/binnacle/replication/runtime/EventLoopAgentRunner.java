@@ -136,7 +136,7 @@ public final class EventLoopAgentRunner implements AgentRunner {
     }
 
     private void runAfter(long delayNs, Runnable onDue) {
-        var unused = loop.schedule(
+        var _ = loop.schedule(
                 () -> {
                     onDue.run();
                     run();

@@ -30,7 +30,7 @@ public final class Worker implements Executor {
 
     public void schedule(Duration delay, Runnable task) {
         try {
-            var unused = executor.schedule(() -> run(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+            var _ = executor.schedule(() -> run(task), delay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
             LOG.debug("dropped a task of a worker that has ended", e);
         }
@@ -47,7 +47,7 @@ public final class Worker implements Executor {
     /** Completes on this worker: with true when {@code event} has completed, or with false after {@code timeout}. */
     public CompletableFuture<Boolean> await(CompletionStage<?> event, Duration timeout) {
         CompletableFuture<Boolean> result = new CompletableFuture<>();
-        var unused = event.whenComplete((value, failure) -> execute(() -> result.complete(true)));
+        var _ = event.whenComplete((value, failure) -> execute(() -> result.complete(true)));
         schedule(timeout, () -> result.complete(false));
         return result;
     }

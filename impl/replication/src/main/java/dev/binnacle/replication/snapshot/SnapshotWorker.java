@@ -219,7 +219,7 @@ public final class SnapshotWorker {
                 .put(members)
                 .put(terms)
                 .array();
-        var unused = applier.database()
+        var _ = applier.database()
                 .openSnapshot(header)
                 .whenComplete((copy, failure) ->
                         executor.execute(() -> onSnapshotOpened(followerId, copy, membership, failure)));

@@ -128,8 +128,7 @@ class ContractTest {
 
     @Test
     void a_flush_must_cover_the_applied_entries() {
-        SnapshotWorker unused =
-                new SnapshotWorker(node.context, node.context.newWorker("snapshot"), node.log.recovered(), () -> true);
+        var _ = new SnapshotWorker(node.context, node.context.newWorker("snapshot"), node.log.recovered(), () -> true);
         node.database.unflushedCount = 1;
 
         assertStops(

@@ -59,7 +59,7 @@ final class CounterMain {
             }
         });
 
-        var unused = member.termination().thenAccept(end -> System.exit(end.exitCode()));
+        var _ = member.termination().thenAccept(end -> System.exit(end.exitCode()));
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
                 .lines()
                 .forEach(application::onRequest);

@@ -57,7 +57,7 @@ final class StoreRaces {
     void a_linearizable_read_is_answered_with_every_committed_write(Path folder) {
         try (RunningStore store = new RunningStore(folder)) {
             for (String value : List.of("a", "b", "c")) {
-                var unused = store.commit(putOf(value));
+                var _ = store.commit(putOf(value));
 
                 View view = await("the answer to the read", store.readAtCommitIndex());
 

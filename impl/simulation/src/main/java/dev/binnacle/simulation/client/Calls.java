@@ -78,8 +78,7 @@ final class Calls {
                 method,
                 caller,
                 responses::add,
-                status -> listener.accept(
-                        status.isOk() && !responses.isEmpty() ? responses.getLast() : null, status));
+                status -> listener.accept(status.isOk() && !responses.isEmpty() ? responses.getLast() : null, status));
         call.send(request);
         call.halfClose();
         return Optional.of(call);

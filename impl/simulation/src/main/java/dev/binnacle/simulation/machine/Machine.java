@@ -105,8 +105,7 @@ public final class Machine {
         SimulatedProcess started = new SimulatedProcess(this, config, random.split());
         process = started;
         member = StoreApplication.start(config, started, new Member.Listener() {});
-        var unused =
-                member.termination().thenAccept(reason -> context.events().schedule(0, () -> onExit(started, reason)));
+        var _ = member.termination().thenAccept(reason -> context.events().schedule(0, () -> onExit(started, reason)));
     }
 
     private void onExit(SimulatedProcess ended, Termination reason) {

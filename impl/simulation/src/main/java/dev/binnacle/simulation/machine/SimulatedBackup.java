@@ -203,9 +203,7 @@ public final class SimulatedBackup {
         List<String> names = files.firstNames(timeline + "/" + FileKind.CHANGES.folder(), "", Integer.MAX_VALUE);
         Optional<Point> head = names.isEmpty()
                 ? Optional.empty()
-                : FileKind.CHANGES
-                        .parse(names.getLast().split("/", 2)[1])
-                        .map(BackupFile::point);
+                : FileKind.CHANGES.parse(names.getLast().split("/", 2)[1]).map(BackupFile::point);
         if (head.isPresent() && file.fromIndex() > head.get().index()) {
             boolean hasForgotten = limits.orElse(0L) == TINY_JOURNAL
                     || forgottenIndexes.getOrDefault(machine, 0L) > head.get().index()

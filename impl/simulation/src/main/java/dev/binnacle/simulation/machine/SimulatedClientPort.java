@@ -129,7 +129,7 @@ final class SimulatedClientPort implements ClientPort {
     public CompletionStage<Void> stop(Duration gracePeriod) {
         isStopping = true;
         services.endStreams();
-        var unused = loop.schedule(this::finishStop, calls.isEmpty() ? 0 : gracePeriod.toNanos(), TimeUnit.NANOSECONDS);
+        var _ = loop.schedule(this::finishStop, calls.isEmpty() ? 0 : gracePeriod.toNanos(), TimeUnit.NANOSECONDS);
         return stopped;
     }
 

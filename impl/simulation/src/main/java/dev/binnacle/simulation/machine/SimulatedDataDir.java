@@ -344,7 +344,7 @@ final class SimulatedDataDir {
 
                 @Override
                 public void later(long delayMs, Runnable task) {
-                    var unused = thread.schedule(task, delayMs, TimeUnit.MILLISECONDS);
+                    var _ = thread.schedule(task, delayMs, TimeUnit.MILLISECONDS);
                 }
 
                 @Override

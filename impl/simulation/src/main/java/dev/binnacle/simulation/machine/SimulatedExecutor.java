@@ -77,7 +77,7 @@ sealed class SimulatedExecutor extends AbstractEventExecutor permits SimulatedEv
     }
 
     private void repeat(DelayedTask repetition, long delay, long period, TimeUnit unit) {
-        var unused = schedule(
+        var _ = schedule(
                 () -> {
                     if (!repetition.isCancelled()) {
                         repetition.run();

@@ -96,7 +96,7 @@ public final class KeySpace {
      * it decodes the tables, so that invalid ones fail the restore and not the first start.
      */
     public static void bootstrapRestored(StorageBackend backend, List<ClusterMember> members, long index, long term) {
-        var unused = List.of(ReplicatedLeases.load(backend), new Alarms(backend), new AuthStore(backend));
+        var _ = List.of(ReplicatedLeases.load(backend), new Alarms(backend), new AuthStore(backend));
         new ClusterMembership(backend).bootstrap(members);
         backend.markApplied(index, term);
     }

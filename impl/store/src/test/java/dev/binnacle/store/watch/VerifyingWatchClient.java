@@ -118,8 +118,7 @@ final class VerifyingWatchClient implements WatchSink {
     /** The response must have exactly the matching events from the position of the watch through its header. */
     private void checkEvents(WatchPosition watch, WatchResponse.Events response) {
         assertThat(response.events()).isNotEmpty();
-        long last =
-                response.events().getLast().event().kv().modRevision();
+        long last = response.events().getLast().event().kv().modRevision();
         assertThat(response.revision()).isGreaterThanOrEqualTo(last);
         List<Event> expected = expectedEvents(watch, response.revision());
         assertThat(ValueFormatter.of(response.events().stream()

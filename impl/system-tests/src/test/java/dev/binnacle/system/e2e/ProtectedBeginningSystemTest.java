@@ -56,21 +56,21 @@ class ProtectedBeginningSystemTest {
 
     private static void addUsers(EtcdClient client, Users users) {
         if (users != Users.NONE) {
-            var unused = client.auth()
+            var _ = client.auth()
                     .userAdd(AuthUserAddRequest.newBuilder()
                             .setName("root")
                             .setPassword("former")
                             .build());
-            var unusedRole = client.auth()
+            var _ = client.auth()
                     .roleAdd(AuthRoleAddRequest.newBuilder().setName("root").build());
-            var unusedGrant = client.auth()
+            var _ = client.auth()
                     .userGrantRole(AuthUserGrantRoleRequest.newBuilder()
                             .setUser("root")
                             .setRole("root")
                             .build());
         }
         if (users == Users.LOGINS) {
-            var unused = client.auth().authEnable(AuthEnableRequest.getDefaultInstance());
+            var _ = client.auth().authEnable(AuthEnableRequest.getDefaultInstance());
         }
     }
 
@@ -134,7 +134,7 @@ class ProtectedBeginningSystemTest {
     @Test
     void root_can_turn_logins_off_for_good() throws IOException {
         try (TestCluster cluster = cluster("new", 1).start(PASSWORD)) {
-            var unused = cluster.client(0)
+            var _ = cluster.client(0)
                     .login("root", "secret")
                     .auth()
                     .authDisable(AuthDisableRequest.getDefaultInstance());

@@ -118,7 +118,7 @@ class SecretMarkerSystemTest {
     private void useSecrets(EtcdClient anonymous) {
         EtcdClient root = anonymous.login("root", PASSWORD);
         root.put("/registry/secrets/shop/db", SECRET);
-        var unused = root.auth()
+        var _ = root.auth()
                 .userAdd(AuthUserAddRequest.newBuilder()
                         .setName("ann")
                         .setPassword("m4rker-ann")

@@ -151,7 +151,7 @@ class LyingStoreTest {
             var members = new RecordedClient.MemberDirectory(() -> List.of("n1"), name -> endpoint);
             try (HistoryRecorder recorder = new HistoryRecorder(directory, new RunClock(), new OperationStatistics());
                     RecordedClient client = new RecordedClient(recorder, members, "lies", 0, 0)) {
-                client.call(new EtcdRequest.Grant(LEASE), unused -> connection.grant(LEASE, 3_600, TIMEOUT_MS));
+                client.call(new EtcdRequest.Grant(LEASE), _ -> connection.grant(LEASE, 3_600, TIMEOUT_MS));
                 REQUESTS.forEach(request -> call(client, request));
                 watch(client);
                 call(client, new EtcdRequest.Compact(5));
@@ -165,7 +165,7 @@ class LyingStoreTest {
 
         private void call(RecordedClient client, EtcdRequest request) {
             EtcdRequest sent = EtcdRequest.askingForPrevious(request);
-            client.call(sent, unused -> connection.call(sent, TIMEOUT_MS));
+            client.call(sent, _ -> connection.call(sent, TIMEOUT_MS));
         }
 
         private void watch(RecordedClient client) {

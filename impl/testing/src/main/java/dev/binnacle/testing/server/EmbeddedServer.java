@@ -53,7 +53,7 @@ final class EmbeddedServer extends RunningServer {
             return ExitCodes.FAILURE;
         }
         CompletableFuture<Termination> termination = member.termination().toCompletableFuture();
-        var unused = termination.thenAccept(reason -> end.complete(reason.exitCode()));
+        var _ = termination.thenAccept(reason -> end.complete(reason.exitCode()));
         int exitCode = end.join();
         if (exitCode == EXIT_KILLED) {
             member.stopNow();

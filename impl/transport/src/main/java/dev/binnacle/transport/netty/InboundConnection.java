@@ -81,7 +81,7 @@ final class InboundConnection extends FrameDecoder {
     private void pong(ChannelHandlerContext target, byte[] ping) {
         lastPing = ping;
         lastPongNs = transportContext.nowNs();
-        var unused = send(target, FrameType.PONG, out -> out.writeBytes(ping));
+        var _ = send(target, FrameType.PONG, out -> out.writeBytes(ping));
     }
 
     /** Repeats the last pong while pings wait behind a large frame. The sender would otherwise give up for silence. */

@@ -42,7 +42,7 @@ final class OneShotRequest implements OutboundConnection.Listener {
                 .channel()
                 .eventLoop()
                 .scheduleAtFixedRate(connection::ping, pingIntervalMs, pingIntervalMs, TimeUnit.MILLISECONDS);
-        var unused = request.response().whenComplete((body, failure) -> pings.cancel(false));
+        var _ = request.response().whenComplete((body, failure) -> pings.cancel(false));
     }
 
     @Override

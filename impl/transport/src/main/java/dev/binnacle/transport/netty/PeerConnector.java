@@ -46,7 +46,7 @@ final class PeerConnector {
      * channels open if the shutdown begins while it runs a task.
      */
     void close() {
-        var unused = channels.close();
+        var _ = channels.close();
     }
 
     /** Starts to connect, on {@code loop}. Never calls the listener before it returns. */

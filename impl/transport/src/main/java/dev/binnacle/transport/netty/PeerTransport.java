@@ -62,7 +62,7 @@ public final class PeerTransport implements Transport {
         try {
             this.transportContext = new TransportContext(config, handler, group.ticker());
         } catch (IOException e) {
-            var unused = group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+            var _ = group.shutdownGracefully(0, 0, TimeUnit.SECONDS);
             throw e;
         }
         this.dnsResolver = new DnsResolver();

@@ -38,8 +38,8 @@ class DamagedLengthTest {
             try (Socket near = relay.accept();
                     Socket far = new Socket(
                             InetAddress.getLoopbackAddress(), server.url().getPort())) {
-                var unused = threads.submit(() -> forward(near, far, isOfCaller));
-                unused = threads.submit(() -> forward(far, near, !isOfCaller));
+                var _ = threads.submit(() -> forward(near, far, isOfCaller));
+                var _ = threads.submit(() -> forward(far, near, !isOfCaller));
 
                 assertThat(next(caller.unreachable)).isEqualTo(2);
                 assertThat((isOfCaller ? server : caller).transport.stats().corruptFrames())

@@ -41,7 +41,7 @@ class SlowLinkTest {
     private final TestPeer receiver = TestPeer.start(2);
 
     SlowLinkTest() throws IOException {
-        var unused = threads.submit(this::accept);
+        var _ = threads.submit(this::accept);
         sender.transport.setPeers(Map.of(2L, List.of(URI.create("http://127.0.0.1:" + relay.getLocalPort()))));
     }
 
@@ -50,8 +50,8 @@ class SlowLinkTest {
             Socket from = relay.accept();
             Socket to =
                     new Socket(InetAddress.getLoopbackAddress(), receiver.url().getPort());
-            var unused = threads.submit(() -> forward(from, to));
-            unused = threads.submit(() -> forward(to, from));
+            var _ = threads.submit(() -> forward(from, to));
+            var _ = threads.submit(() -> forward(to, from));
         }
         return true;
     }

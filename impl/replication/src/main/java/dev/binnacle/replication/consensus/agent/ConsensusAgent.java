@@ -72,7 +72,7 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
             }
         };
         CommitIndexCoalescer coalescer = new CommitIndexCoalescer(stamping, node.clock()::nowNs, task -> {
-            var unused = node.peers().eventLoop().schedule(task, CommitIndexCoalescer.DELAY_NS, TimeUnit.NANOSECONDS);
+            var _ = node.peers().eventLoop().schedule(task, CommitIndexCoalescer.DELAY_NS, TimeUnit.NANOSECONDS);
         });
         long heartbeatMs = node.config().timing().heartbeatMs();
         RepeatedReplyFilter filter = new RepeatedReplyFilter(heartbeatMs, node.clock()::nowNs, coalescer);

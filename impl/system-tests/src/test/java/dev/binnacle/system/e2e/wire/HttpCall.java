@@ -138,7 +138,7 @@ final class HttpCall extends RawCall {
             onEndOfBody();
             return;
         }
-        var unused = readLine();
+        var _ = readLine();
         boolean continues = !partialMessage.isEmpty() && !(chunk.length == 1 && chunk[0] == '\n');
         int countBefore = messages.size();
         onContent(chunk);
@@ -217,7 +217,7 @@ final class HttpCall extends RawCall {
 
     private void readUntilQuiet() throws IOException {
         try (HttpCall later = new HttpCall(socket.getPort(), LATER_REQUEST)) {
-            var unused = later.next();
+            var _ = later.next();
         }
         socket.setSoTimeout(QUIET_MS);
         try {

@@ -149,7 +149,7 @@ public final class WireComparison {
                     messages.add(next);
                     variables.learn(call.rpc(), next);
                     for (WireCase other : meanwhile) {
-                        var unused = run(other, waysOf(other).get(0));
+                        var _ = run(other, waysOf(other).get(0));
                     }
                     meanwhile = List.of();
                 }

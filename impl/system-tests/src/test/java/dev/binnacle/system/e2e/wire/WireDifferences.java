@@ -34,7 +34,7 @@ final class WireDifferences {
                 String[] nameAndValue = line.split(" +", 2);
                 fields.put(nameAndValue[0], nameAndValue[1]);
             }
-            var unused = field(fields, "reason");
+            var _ = field(fields, "reason");
             Entry entry = new Entry(
                     field(fields, "in"),
                     field(fields, "cases"),
