@@ -28,25 +28,25 @@ const depthMax = 9
 var moment = time.Date(2026, 2, 3, 4, 5, 6, 789000000, time.UTC)
 
 var specialValues = map[reflect.Type]any{
-	reflect.TypeOf(metav1.Time{}):                           metav1.NewTime(moment.Truncate(time.Second)),
-	reflect.TypeOf(metav1.MicroTime{}):                      metav1.NewMicroTime(moment),
-	reflect.TypeOf(metav1.Duration{}):                       metav1.Duration{Duration: 90*time.Minute + 1500*time.Millisecond},
-	reflect.TypeOf(metav1.FieldsV1{}):                       fieldsV1(`{"f:spec":{"f:replicas":{}}}`),
-	reflect.TypeOf(resource.Quantity{}):                     resource.MustParse("1500m"),
-	reflect.TypeOf(intstr.IntOrString{}):                    intstr.FromString("25%"),
-	reflect.TypeOf(runtime.RawExtension{}):                  runtime.RawExtension{Raw: []byte(`{"a":[1,2.5,"<b>"],"c":null}`)},
-	reflect.TypeOf(apiextensionsv1.JSON{}):                  apiextensionsv1.JSON{Raw: []byte(`{"default":[true]}`)},
-	reflect.TypeOf(apiextensionsv1beta1.JSON{}):             apiextensionsv1beta1.JSON{Raw: []byte(`"text"`)},
-	reflect.TypeOf(apiextensionsv1.JSONSchemaPropsOrBool{}): apiextensionsv1.JSONSchemaPropsOrBool{Allows: true},
-	reflect.TypeOf(apiextensionsv1beta1.JSONSchemaPropsOrBool{}): apiextensionsv1beta1.JSONSchemaPropsOrBool{
+	reflect.TypeFor[metav1.Time]():                           metav1.NewTime(moment.Truncate(time.Second)),
+	reflect.TypeFor[metav1.MicroTime]():                      metav1.NewMicroTime(moment),
+	reflect.TypeFor[metav1.Duration]():                       metav1.Duration{Duration: 90*time.Minute + 1500*time.Millisecond},
+	reflect.TypeFor[metav1.FieldsV1]():                       fieldsV1(`{"f:spec":{"f:replicas":{}}}`),
+	reflect.TypeFor[resource.Quantity]():                     resource.MustParse("1500m"),
+	reflect.TypeFor[intstr.IntOrString]():                    intstr.FromString("25%"),
+	reflect.TypeFor[runtime.RawExtension]():                  runtime.RawExtension{Raw: []byte(`{"a":[1,2.5,"<b>"],"c":null}`)},
+	reflect.TypeFor[apiextensionsv1.JSON]():                  apiextensionsv1.JSON{Raw: []byte(`{"default":[true]}`)},
+	reflect.TypeFor[apiextensionsv1beta1.JSON]():             apiextensionsv1beta1.JSON{Raw: []byte(`"text"`)},
+	reflect.TypeFor[apiextensionsv1.JSONSchemaPropsOrBool](): apiextensionsv1.JSONSchemaPropsOrBool{Allows: true},
+	reflect.TypeFor[apiextensionsv1beta1.JSONSchemaPropsOrBool](): apiextensionsv1beta1.JSONSchemaPropsOrBool{
 		Allows: true, Schema: &apiextensionsv1beta1.JSONSchemaProps{Type: "integer"}},
-	reflect.TypeOf(apiextensionsv1.JSONSchemaPropsOrArray{}): apiextensionsv1.JSONSchemaPropsOrArray{
+	reflect.TypeFor[apiextensionsv1.JSONSchemaPropsOrArray](): apiextensionsv1.JSONSchemaPropsOrArray{
 		Schema: &apiextensionsv1.JSONSchemaProps{Type: "string"}},
-	reflect.TypeOf(apiextensionsv1beta1.JSONSchemaPropsOrArray{}): apiextensionsv1beta1.JSONSchemaPropsOrArray{
+	reflect.TypeFor[apiextensionsv1beta1.JSONSchemaPropsOrArray](): apiextensionsv1beta1.JSONSchemaPropsOrArray{
 		JSONSchemas: []apiextensionsv1beta1.JSONSchemaProps{{Type: "string"}, {Type: "number"}}},
-	reflect.TypeOf(apiextensionsv1.JSONSchemaPropsOrStringArray{}): apiextensionsv1.JSONSchemaPropsOrStringArray{
+	reflect.TypeFor[apiextensionsv1.JSONSchemaPropsOrStringArray](): apiextensionsv1.JSONSchemaPropsOrStringArray{
 		Property: []string{"one", "two"}},
-	reflect.TypeOf(apiextensionsv1beta1.JSONSchemaPropsOrStringArray{}): apiextensionsv1beta1.JSONSchemaPropsOrStringArray{
+	reflect.TypeFor[apiextensionsv1beta1.JSONSchemaPropsOrStringArray](): apiextensionsv1beta1.JSONSchemaPropsOrStringArray{
 		Schema: &apiextensionsv1beta1.JSONSchemaProps{Type: "object"}},
 }
 

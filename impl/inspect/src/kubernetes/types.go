@@ -101,8 +101,7 @@ func (writer *typeWriter) message(message reflect.Type) string {
 	}
 	writer.lines[name] = nil
 	var lines []string
-	for i := range message.NumField() {
-		field := message.Field(i)
+	for field := range message.Fields() {
 		tag := protobufTag.FindStringSubmatch(field.Tag.Get("protobuf"))
 		if tag == nil {
 			continue // apiVersion and kind are stored outside of the message
