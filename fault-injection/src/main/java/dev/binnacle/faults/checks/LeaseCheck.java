@@ -31,22 +31,22 @@ public final class LeaseCheck {
         Map<Long, Long> revokedNs = new HashMap<>();
 
         for (LeaseEvent event : events) {
-            if (event.kind() == LeaseEvent.Kind.RENEWED) {
-                guaranteedNs.merge(
-                        event.lease(), event.callNs() + TimeUnit.SECONDS.toNanos(event.ttlSeconds()), Math::max);
-            } else if (event.kind() == LeaseEvent.Kind.REVOKED) {
-                revokedNs.merge(event.lease(), event.callNs(), Math::min);
-            } else if (event.kind() == LeaseEvent.Kind.PRESENT) {
-                withKey.add(event.lease());
-            } else {
-                withKey.add(event.lease());
-                boolean isRevoked = revokedNs.getOrDefault(event.lease(), Long.MAX_VALUE) <= event.returnNs();
-                long guaranteedUntilNs = guaranteedNs.getOrDefault(event.lease(), Long.MIN_VALUE);
-                if (!isRevoked && event.returnNs() < guaranteedUntilNs) {
-                    violations.add("A client lost its lease too early: the key of lease "
-                            + Long.toHexString(event.lease()) + " was absent at "
-                            + seconds(event.returnNs()) + ", although the lease was valid until at least "
-                            + seconds(guaranteedUntilNs) + ".");
+            switch (event.kind()) {
+                case RENEWED ->
+                    guaranteedNs.merge(
+                            event.lease(), event.callNs() + TimeUnit.SECONDS.toNanos(event.ttlSeconds()), Math::max);
+                case REVOKED -> revokedNs.merge(event.lease(), event.callNs(), Math::min);
+                case PRESENT -> withKey.add(event.lease());
+                case ABSENT -> {
+                    withKey.add(event.lease());
+                    boolean isRevoked = revokedNs.getOrDefault(event.lease(), Long.MAX_VALUE) <= event.returnNs();
+                    long guaranteedUntilNs = guaranteedNs.getOrDefault(event.lease(), Long.MIN_VALUE);
+                    if (!isRevoked && event.returnNs() < guaranteedUntilNs) {
+                        violations.add("A client lost its lease too early: the key of lease "
+                                + Long.toHexString(event.lease()) + " was absent at "
+                                + seconds(event.returnNs()) + ", although the lease was valid until at least "
+                                + seconds(guaranteedUntilNs) + ".");
+                    }
                 }
             }
         }

@@ -68,11 +68,11 @@ public record BinnacleBuild(Path root, Path jar, String version) {
     List<String> commandWithMemory(int memoryMib) {
         String script = """
                 . "$0"
-                find_memory_limit() { limit_mib=%1$d; }
+                find_memory_limit() { limit_mib=%1$s; }
                 java=$1 BINNACLE_JAVA_OPTS=
                 shift
                 choose_jvm_options "$@"
-                exec "$java" -XX:MaxRAM=%1$dm $jvm_options "$@"
+                exec "$java" -XX:MaxRAM=%1$sm $jvm_options "$@"
                 """.formatted(memoryMib);
         Path options =
                 root.resolve((isArchive(root) ? "" : "impl/distribution/src/main/package/") + "lib/jvm-options.sh");

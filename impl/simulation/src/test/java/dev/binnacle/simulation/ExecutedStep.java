@@ -117,16 +117,16 @@ final class ExecutedStep implements Annotations {
     }
 
     private static Optional<Expr> constantOf(@Nullable Object object, Type type) {
-        if (object == null) {
-            return Optional.of(ZERO);
-        } else if (object instanceof Boolean truth) {
-            return Optional.of(number(truth ? 1 : 0));
-        } else if (object instanceof Enum<?> constant) {
-            return Optional.of(number(PROGRAM.constantsOf(Type.getInternalName(constant.getDeclaringClass()))
-                            .indexOf(constant.name())
-                    + 1L));
-        }
-        return type.getSort() < Type.ARRAY ? Optional.of(number(((Number) object).longValue())) : Optional.empty();
+        return switch (object) {
+            case null -> Optional.of(ZERO);
+            case Boolean truth -> Optional.of(number(truth ? 1 : 0));
+            case Enum<?> constant ->
+                Optional.of(number(PROGRAM.constantsOf(Type.getInternalName(constant.getDeclaringClass()))
+                                .indexOf(constant.name())
+                        + 1L));
+            default ->
+                type.getSort() < Type.ARRAY ? Optional.of(number(((Number) object).longValue())) : Optional.empty();
+        };
     }
 
     private Expr copyOf(Object object) {
@@ -144,17 +144,18 @@ final class ExecutedStep implements Annotations {
     }
 
     private Expr allocateFor(Object object) {
-        if (object instanceof Long boxed) {
-            return library.box(state, number(boxed));
-        } else if (object instanceof byte[] payload) {
-            return library.createPayload(state, number(payload.length));
-        } else if (object instanceof List<?> list) {
-            List<Expr> elements = list.stream().map(this::copyOf).toList();
-            return library.createList(state, number(list.size()), byIndex(elements))
-                    .expr();
-        }
-        return heap.allocate(state, object instanceof Consumer ? "consumer" : Type.getInternalName(object.getClass()))
-                .expr();
+        return switch (object) {
+            case Long boxed -> library.box(state, number(boxed));
+            case byte[] payload -> library.createPayload(state, number(payload.length));
+            case List<?> list -> {
+                List<Expr> elements = list.stream().map(this::copyOf).toList();
+                yield library.createList(state, number(list.size()), byIndex(elements))
+                        .expr();
+            }
+            case Consumer<?> _ -> heap.allocate(state, "consumer").expr();
+            default ->
+                heap.allocate(state, Type.getInternalName(object.getClass())).expr();
+        };
     }
 
     private static List<Field> fieldsOf(Object object) {

@@ -222,8 +222,8 @@ public sealed interface Formula {
                         ? new ForAll(boundVariables(), body)
                         : new Exists(boundVariables(), body);
             }
-            case Less(var left, var right) -> isNegated ? new AtMost(right, left) : this;
-            case AtMost(var left, var right) -> isNegated ? new Less(right, left) : this;
+            case Less(var low, var high) -> isNegated ? new AtMost(high, low) : this;
+            case AtMost(var low, var high) -> isNegated ? new Less(high, low) : this;
             case Equal _, Fact _ -> isNegated ? new Not(this) : this;
         };
     }

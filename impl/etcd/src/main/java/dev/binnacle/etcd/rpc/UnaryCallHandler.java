@@ -88,20 +88,20 @@ public final class UnaryCallHandler<Q, R> implements ServerCallHandler<ReceivedM
     }
 
     private static ByteString firstKeyOf(Object request) {
-        if (request instanceof RangeRequest range) {
-            return range.getKey();
-        } else if (request instanceof PutRequest put) {
-            return put.getKey();
-        } else if (request instanceof DeleteRangeRequest delete) {
-            return delete.getKey();
-        } else if (request instanceof TxnRequest txn && txn.getSuccessCount() > 0) {
-            RequestOp first = txn.getSuccess(0); // at most one of these keys is not empty
-            return first.getRequestPut()
-                    .getKey()
-                    .concat(first.getRequestRange().getKey())
-                    .concat(first.getRequestDeleteRange().getKey());
-        }
-        return ByteString.EMPTY;
+        return switch (request) {
+            case RangeRequest range -> range.getKey();
+            case PutRequest put -> put.getKey();
+            case DeleteRangeRequest delete -> delete.getKey();
+            case TxnRequest txn
+            when txn.getSuccessCount() > 0 -> {
+                RequestOp first = txn.getSuccess(0); // at most one of these keys is not empty
+                yield first.getRequestPut()
+                        .getKey()
+                        .concat(first.getRequestRange().getKey())
+                        .concat(first.getRequestDeleteRange().getKey());
+            }
+            default -> ByteString.EMPTY;
+        };
     }
 
     private final class UnaryRequestListener extends ServerCall.Listener<ReceivedMessage<Q>> {

@@ -66,13 +66,12 @@ public final class DataLostException extends RuntimeException {
 
     /** Returns nothing unless {@code failure} means that data is lost. */
     public static Optional<DataLostException> of(@Nullable Throwable failure) {
-        if (failure instanceof DataLostException lost) {
-            return Optional.of(lost);
-        } else if (failure instanceof LogDamagedException damaged) {
-            return Optional.of(ofFiles(damaged.finding()));
-        } else if (failure instanceof DatabaseDamagedException damaged) {
-            return Optional.of(ofFiles(damaged.finding()));
-        }
-        return failure == null ? Optional.empty() : of(failure.getCause());
+        return switch (failure) {
+            case null -> Optional.empty();
+            case DataLostException lost -> Optional.of(lost);
+            case LogDamagedException damaged -> Optional.of(ofFiles(damaged.finding()));
+            case DatabaseDamagedException damaged -> Optional.of(ofFiles(damaged.finding()));
+            default -> of(failure.getCause());
+        };
     }
 }

@@ -257,12 +257,12 @@ public final class SimulatedCluster implements Majorities {
                             Timeline.Kind.FAULT,
                             () -> (target.isPresent() ? "gets '" : "The cluster gets '") + action.text() + "'");
         }
-        if (type == ActionType.CRASH || type == ActionType.STOP) {
-            clients.beforeMemberLeaves();
-        } else if (type == ActionType.HANG_DISK) {
-            target.ifPresent(clients::beforeDiskHangs);
-        } else if (type == ActionType.CRASH_DURING_STEP || type == ActionType.CRASH_DURING_WRITE) {
-            target.ifPresent(machine -> delayedCrashes.put(machine, action));
+        switch (type) {
+            case CRASH, STOP -> clients.beforeMemberLeaves();
+            case HANG_DISK -> target.ifPresent(clients::beforeDiskHangs);
+            case CRASH_DURING_STEP, CRASH_DURING_WRITE ->
+                target.ifPresent(machine -> delayedCrashes.put(machine, action));
+            default -> {}
         }
         clients.beforeAction(action, target);
         switch (type) {

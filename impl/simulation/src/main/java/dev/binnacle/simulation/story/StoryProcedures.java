@@ -186,14 +186,12 @@ final class StoryProcedures {
             if (!step.has("keeping-flags")) {
                 machine.setList(cluster.machines);
             }
-            if (choice == 'r') {
-                machine.restore(backup, cluster.machines, step.has("for-clients"));
-            } else if (choice == 'o') {
-                machine.restore(backup, List.of(machine), true);
-            } else if (choice == 'd') {
-                machine.restoreWithoutFlags(backup);
-            } else if (choice == 'u') {
-                machine.restoreWithEtcdutl(backup, cluster.machines, step.has("for-clients"));
+            switch (choice) {
+                case 'r' -> machine.restore(backup, cluster.machines, step.has("for-clients"));
+                case 'o' -> machine.restore(backup, List.of(machine), true);
+                case 'd' -> machine.restoreWithoutFlags(backup);
+                case 'u' -> machine.restoreWithEtcdutl(backup, cluster.machines, step.has("for-clients"));
+                default -> {}
             }
         }
         cluster.removed.clear();

@@ -116,7 +116,7 @@ class KeySpaceProperties {
     }
 
     /** A store, its model, and copies of the model after each log entry to which a crash can reset the store. */
-    private static final class StoreUnderTest {
+    static final class StoreUnderTest {
         final MemoryBackend backend = new MemoryBackend();
         private final StoreConfig config;
         KeySpace store;

@@ -131,7 +131,7 @@ class WatchProperties {
     }
 
     /** A store and its hub, used as a member uses them, with a model. */
-    private static final class StoreUnderTest {
+    static final class StoreUnderTest {
         final MemoryBackend backend = new MemoryBackend();
         final ModelStore model = new ModelStore();
         KeySpace store = KeySpace.open(backend, StoreConfig.DEFAULT);
