@@ -118,7 +118,7 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
         }
     }
 
-    /** Adds native libraries and a Java runtime, with an AOT cache if this machine can make one for it. */
+    /** Adds native libraries and a Java runtime, with AOT caches if this machine can run it. */
     void addRuntime(TargetSystem system) throws IOException, InterruptedException {
         JavaRuntime.of(system).link(root.resolve("runtime"));
         try (Stream<Path> files = Files.list(root.resolve("lib"))) {
@@ -139,6 +139,8 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
         }
         if (system.isBuildMachine()) {
             setFileTimes();
+            CheckerTraining.createCache(
+                    this, packageFiles.resolve("../../../../..").normalize());
             TrainingRun.createCache(this);
         }
         setFileTimes();
