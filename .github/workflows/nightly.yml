@@ -25,6 +25,10 @@ jobs:
         with: { distribution: temurin, java-version: '25', cache: maven }
       - uses: actions/setup-go@v5
         with: { go-version: '1.27', cache: false }
+      - uses: actions/setup-python@v5
+        with: { python-version: '3.15' }
+      - run: rustup default 1.100
+        if: matrix.part == 'models'
       - uses: mamba-org/setup-micromamba@v2
       - name: package sources for arm64, which Ubuntu keeps among its ports
         if: matrix.part == 'machines'
