@@ -1,5 +1,6 @@
 package dev.binnacle.distribution;
 
+import dev.binnacle.local.Shell;
 import dev.binnacle.notices.LibraryNotices;
 import java.io.IOException;
 import java.io.InputStream;
@@ -44,7 +45,8 @@ final class DebianPackage {
 
     private DebianPackage() {}
 
-    static void write(Path packages, ApplicationFolder application, PackageInfo info) throws IOException {
+    static void write(Path packages, ApplicationFolder application, TargetSystem system) throws IOException {
+        PackageInfo info = application.info();
         String architecture = info.architecture().toString();
         String version = info.debianVersion();
         Path files = application.packageFiles();
@@ -58,6 +60,7 @@ final class DebianPackage {
                     TarWriter.READABLE,
                     Files.readString(files.resolve("debian/control"))
                             .replace("${version}", version)
+                            .replace("${libc}", libcOf(system))
                             .replace("${architecture}", architecture)
                             .replace("${installed-size}", Long.toString(installedKib)));
             tar.addText("./conffiles", TarWriter.READABLE, CONFIGURATION + "\n");
@@ -74,6 +77,20 @@ final class DebianPackage {
         }
         Files.delete(control);
         Files.delete(data);
+    }
+
+    /** The JDK for another processor is that of a distribution, and is built for the C library beside it. */
+    private static String libcOf(TargetSystem system) throws IOException {
+        if (system.isBuildMachine()) {
+            return "libc6";
+        }
+        String version = Shell.run(
+                "dpkg-query",
+                "--admindir=" + system.root().resolve("var/lib/dpkg"),
+                "--show",
+                "--showformat=${source:Upstream-Version}",
+                "libc6");
+        return "libc6 (>= " + version + ")";
     }
 
     private static void addData(TarWriter tar, Path application, Path files) throws IOException {

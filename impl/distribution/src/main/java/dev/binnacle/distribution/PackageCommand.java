@@ -74,7 +74,7 @@ public final class PackageCommand {
         ImageFileSystem image = new ImageFileSystem(application, system, etcdTools(arguments[3]));
         writeSideBySide(
                 () -> TarWriter.write(archiveFile, info, archive),
-                () -> DebianPackage.write(packages, application, info),
+                () -> DebianPackage.write(packages, application, system),
                 () -> ContainerImage.write(packages, image, info));
         Deployments.write(module, packages, info);
     }
