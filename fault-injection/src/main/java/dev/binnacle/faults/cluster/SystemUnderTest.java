@@ -178,11 +178,18 @@ public record SystemUnderTest(
             throw new IllegalArgumentException(name + " is not a Java program");
         }
         List<String> patchedCommand = new ArrayList<>(command);
+        patchedCommand.replaceAll(SystemUnderTest::withUnlinkedCache);
         patchedCommand.set(classPath, command.get(classPath) + ":" + classes); // for classes that are new
         patchedCommand.add(classPath - 1, "-javaagent:" + agent + "=" + classes);
         List<Path> patchedFiles = new ArrayList<>(files);
         patchedFiles.addAll(List.of(classes, agent));
         return new SystemUnderTest(name, version, patchedCommand, patchedFiles, extraFlags, missing, store);
+    }
+
+    /** Beside an agent, the JVM ignores the launcher's usual cache of classes. */
+    private static String withUnlinkedCache(String argument) {
+        String unlinked = argument.replaceFirst("^(@.*/java-\\d+)\\.args$", "$1-unlinked.args");
+        return !unlinked.equals(argument) && Files.exists(Path.of(unlinked.substring(1))) ? unlinked : argument;
     }
 
     private static String firstVersion(String versionOutput) {

@@ -36,8 +36,6 @@ final class PatchedRuns implements AutoCloseable {
     /** By their class paths, from the least recently used. */
     private final Map<String, WorkerProcess> workers = new LinkedHashMap<>();
 
-    private boolean hasReplacedCache;
-
     PatchedRuns(ProjectLayout layout, Path folder, String backend) {
         this.layout = layout;
         this.folder = folder;
@@ -151,9 +149,7 @@ final class PatchedRuns implements AutoCloseable {
         Path scenario = Files.writeString(run.resolve("scenario.txt"), lines.replace("; ", "\n"));
         Path output = run.resolve("output.txt");
         ClassReplacingAgent.writeJar(patch.folder().resolveSibling("agent.jar"));
-        if (!hasReplacedCache) {
-            replaceCache(run.resolve("cache.txt"));
-        }
+        createUnlinkedCache(run.resolve("cache.txt"));
         var campaign = new ProcessBuilder(
                 layout.root().resolve("binnacle").toString(),
                 "campaign",
@@ -175,28 +171,17 @@ final class PatchedRuns implements AutoCloseable {
         return invalid.isEmpty() ? BugTrial.NO_VERDICT + "; see " + output : invalid;
     }
 
-    /** Beside an agent, the JVM ignores a cache whose classes are linked, and a member would start half as fast. */
-    private void replaceCache(Path output) throws IOException {
-        discardCache();
-        hasReplacedCache = true;
+    /** The launcher keeps a second cache of classes for members with an agent, which adds this module. */
+    private void createUnlinkedCache(Path output) throws IOException {
         var launcher = new ProcessBuilder(layout.root().resolve("binnacle").toString(), "server", "--version");
-        launcher.environment().put("JAVA_TOOL_OPTIONS", "-XX:-AOTClassLinking");
+        launcher.environment().put("BINNACLE_JAVA_OPTS", "--add-modules=java.instrument");
         if (!succeeds(launcher, output)) {
             throw new IOException("the member cannot be built; see " + output);
         }
     }
 
-    /** The launcher creates a new one at its next start. */
-    private void discardCache() throws IOException {
-        Files.deleteIfExists(layout.root()
-                .resolve("impl/server/target/java-" + Runtime.version().feature() + ".args"));
-    }
-
     @Override
-    public void close() throws IOException {
+    public void close() {
         workers.values().forEach(WorkerProcess::close);
-        if (hasReplacedCache) {
-            discardCache();
-        }
     }
 }
