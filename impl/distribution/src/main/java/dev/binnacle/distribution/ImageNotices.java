@@ -22,6 +22,7 @@ final class ImageNotices {
             "libattr1",
             "libc-bin",
             "libc6",
+            "libcap2",
             "libgcc-s1",
             "libpcre2-8-0",
             "libselinux1",
