@@ -238,14 +238,13 @@ public final class AuthStore {
             Map<String, AuthRole> roles = new HashMap<>(state.rolesByName());
             roles.remove(delete.role());
             Map<String, Account> accounts = new HashMap<>(state.accounts());
-            accounts.replaceAll((name, account) -> {
-                if (!account.user().roles().contains(delete.role())) {
-                    return account;
+            for (AuthUser holder : state.users()) { // sorted, so that all members write in the same order
+                if (holder.roles().contains(delete.role())) {
+                    AuthUser user = withoutRole(delete.role(), holder);
+                    backend.put(Table.AUTH_USERS, EtcdRecordCodec.text(user.name()), EtcdAuthCodec.user(user));
+                    accounts.put(user.name(), Account.of(user, roles));
                 }
-                AuthUser user = withoutRole(delete.role(), account.user());
-                backend.put(Table.AUTH_USERS, EtcdRecordCodec.text(name), EtcdAuthCodec.user(user));
-                return Account.of(user, roles);
-            });
+            }
             state = state.with(nextRevision(), accounts, roles);
             return DONE;
         }

@@ -25,7 +25,11 @@ import dev.binnacle.store.command.AuthCommand.GrantPermission;
 import dev.binnacle.store.command.AuthCommand.GrantRole;
 import dev.binnacle.store.command.AuthCommand.RevokePermission;
 import dev.binnacle.store.command.AuthCommand.RevokeRole;
+import dev.binnacle.store.storage.EtcdRecordCodec;
+import dev.binnacle.store.storage.ForwardingBackend;
 import dev.binnacle.store.storage.MemoryBackend;
+import dev.binnacle.store.storage.StorageBackend;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -59,6 +63,33 @@ class AuthStoreTest {
 
         apply(new Disable(), new DeleteRole("root"), new DeleteUser("root"));
         assertThat(state().users()).isEmpty();
+    }
+
+    @Test
+    void the_users_of_a_deleted_role_are_written_in_the_order_of_their_names() {
+        apply(new AddRole("dev"));
+        for (String name : List.of("bob", "root", "ann", "zoe")) {
+            apply(user(name), new GrantRole(name, "dev"));
+        }
+        List<String> written = new ArrayList<>();
+        auth = new AuthStore(new ForwardingBackend() {
+            @Override
+            public StorageBackend delegate() {
+                return backend;
+            }
+
+            @Override
+            public void put(Table table, byte[] key, byte[] value) {
+                backend.put(table, key, value);
+                if (table == Table.AUTH_USERS) {
+                    written.add(EtcdRecordCodec.text(key));
+                }
+            }
+        });
+
+        apply(new DeleteRole("dev"));
+
+        assertThat(written).containsExactly("ann", "bob", "root", "zoe");
     }
 
     @Test
