@@ -1,6 +1,5 @@
 package dev.binnacle.backend;
 
-import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.bolt.BucketSource;
 import dev.binnacle.backend.file.AppliedPosition;
 import dev.binnacle.backend.file.KeyValueCodec;
@@ -187,7 +186,7 @@ public final class DataFileReader implements BucketSource {
 
         @Override
         public void readRecords(TreeDecoder.Target target) throws IOException {
-            try (RecordCursor records = state.records(Family.RECORDS)) {
+            try (RecordCursor records = state.records()) {
                 while (records.next()) {
                     target.addRecord(records.revision(), records.stored());
                 }

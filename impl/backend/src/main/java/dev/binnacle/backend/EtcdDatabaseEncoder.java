@@ -1,58 +1,72 @@
 package dev.binnacle.backend;
 
-import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.bolt.BoltWriter;
-import dev.binnacle.backend.file.Revision;
-import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.storage.EtcdRecordCodec;
-import dev.binnacle.store.storage.RecordHead;
+import dev.binnacle.store.storage.LentRecord;
 import dev.binnacle.store.storage.StorageBackend.Table;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Encodes a state as a database file of etcd. It contains every bucket of a running etcd, including empty ones. It
  * names no version, because etcd 3.4 to 3.7 read the same layout, and each refuses a file that names a later release.
  */
 final class EtcdDatabaseEncoder implements EncodedCopy.Encoder {
-    private final ReadSnapshot state;
     private final BoltWriter out;
-    private final boolean isMeasuring;
     private final RecordCursor records;
-    private final Iterator<Table> tables = Table.REPLICATED.iterator();
-    private Iterator<Map.Entry<byte[], byte[]>> entries = Collections.emptyIterator();
-    private String bucket = EtcdRecordCodec.RECORDS;
+    private final Tables tables;
     private boolean hasRecords = true;
     private boolean isFinished;
 
-    private EtcdDatabaseEncoder(ReadSnapshot state, BoltWriter out, boolean isMeasuring) {
-        this.state = state;
-        this.out = out;
-        this.isMeasuring = isMeasuring;
-        this.records = state.records(isMeasuring ? Family.HEADS : Family.RECORDS);
-    }
-
     EtcdDatabaseEncoder(ReadSnapshot state, BoltWriter.Layout layout, OutputStream target) throws IOException {
-        this(state, new BoltWriter(target, layout), false);
+        this.out = new BoltWriter(target, layout);
+        this.tables = new Tables(state, out);
+        this.records = state.records();
     }
 
     /** Reads the state, without the values of its records, to find the size and the layout of its file. */
     static BoltWriter.Layout measure(ReadSnapshot state) throws IOException {
         BoltWriter measuring = new BoltWriter();
-        try (EtcdDatabaseEncoder encoder = new EtcdDatabaseEncoder(state, measuring, true)) {
-            long stepCount = 0;
-            while (encoder.encodeEntry()) {
-                state.checkNotCancelled(stepCount++);
-            }
+        state.readHeads(EtcdDatabaseEncoder::sizesOf, sizes -> measureRecords(sizes, measuring));
+        Tables tables = new Tables(state, measuring);
+        while (tables.encodeNext()) {
+            // only their sizes count
         }
         return measuring.finish();
+    }
+
+    /** The size of the message of each record, with all bits inverted for a tombstone. */
+    private static int[] sizesOf(RecordCursor heads, IntConsumer progress) {
+        IntStream.Builder sizes = IntStream.builder();
+        while (heads.next()) {
+            LentRecord head = heads.lentHead();
+            int sizeBytes = EtcdRecordCodec.keyValueSizeBytes(head);
+            sizes.add(head.isTombstone() ? ~sizeBytes : sizeBytes);
+            progress.accept(head.keySizeBytes());
+        }
+        return sizes.build().toArray();
+    }
+
+    private static void measureRecords(int[] sizes, BoltWriter measuring) {
+        try {
+            for (int size : sizes) {
+                measuring.put(
+                        EtcdRecordCodec.revisionKeySizeBytes(size < 0),
+                        size < 0 ? ~size : size,
+                        (target, offset) -> offset);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e); // but this writer has no file
+        }
     }
 
     @Override
@@ -60,73 +74,80 @@ final class EtcdDatabaseEncoder implements EncodedCopy.Encoder {
         if (isFinished) {
             return false;
         }
-        if (!encodeEntry()) {
+        hasRecords = hasRecords && records.next();
+        if (hasRecords) {
+            encodeRecord(records.revision().sub(), records.lentRecord());
+        } else if (!tables.encodeNext()) {
             out.finish();
             isFinished = true;
         }
         return true;
     }
 
-    /** Writes the next entry or the end of a bucket; returns false after the last bucket. */
-    private boolean encodeEntry() throws IOException {
-        if (hasRecords && records.next()) {
-            encodeRecord();
-            return true;
-        }
-        hasRecords = false;
-        if (entries.hasNext()) {
-            Map.Entry<byte[], byte[]> entry = entries.next();
-            out.put(entry.getKey(), entry.getValue());
-            return true;
-        }
-        out.endBucket(bucket);
-        if (!tables.hasNext()) {
-            return false;
-        }
-        Table table = tables.next();
-        bucket = table.bucket();
-        entries = entriesOf(table).entrySet().iterator();
-        return true;
-    }
-
-    private void encodeRecord() throws IOException {
-        if (isMeasuring) {
-            putRecord(records.head(), value -> {});
-        } else {
-            KeyValueSlice record = records.recordInPlace();
-            putRecord(RecordHead.of(record), value -> EtcdRecordCodec.putKeyValue(record, value));
-        }
-    }
-
-    private void putRecord(RecordHead head, Consumer<ByteBuffer> valueWriter) throws IOException {
-        Revision at = records.revision();
+    private void encodeRecord(int sub, LentRecord record) throws IOException {
+        boolean isTombstone = record.isTombstone();
         out.put(
-                EtcdRecordCodec.revisionKey(at.main(), at.sub(), head.isTombstone()),
-                EtcdRecordCodec.keyValueSizeBytes(head),
-                valueWriter);
-    }
-
-    private Map<byte[], byte[]> entriesOf(Table table) {
-        Map<byte[], byte[]> found = new TreeMap<>(Arrays::compareUnsigned);
-        if (table != Table.CLUSTER) {
-            state.entries(table).forEach(entry -> found.put(entry.key(), entry.value()));
-        }
-        if (table == Table.META) {
-            found.put(
-                    EtcdRecordCodec.text("consistent_index"),
-                    number(state.appliedPosition().index()));
-            found.put(
-                    EtcdRecordCodec.text("term"), number(state.appliedPosition().term()));
-        }
-        return found;
-    }
-
-    private static byte[] number(long value) {
-        return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
+                EtcdRecordCodec.revisionKeySizeBytes(isTombstone),
+                EtcdRecordCodec.keyValueSizeBytes(record),
+                (target, offset) -> {
+                    int keyEnd = EtcdRecordCodec.putRevisionKey(record.modRevision(), sub, isTombstone, target, offset);
+                    return EtcdRecordCodec.putKeyValue(record, target, keyEnd);
+                });
     }
 
     @Override
     public void close() {
         records.close();
+    }
+
+    /** All that follows the last record. */
+    private static final class Tables {
+        private final ReadSnapshot state;
+        private final BoltWriter out;
+        private final Iterator<Table> tables = Table.REPLICATED.iterator();
+        private Iterator<Map.Entry<byte[], byte[]>> entries = Collections.emptyIterator();
+        private String bucket = EtcdRecordCodec.RECORDS;
+
+        Tables(ReadSnapshot state, BoltWriter out) {
+            this.state = state;
+            this.out = out;
+        }
+
+        /** Writes the next entry or the end of a bucket; returns false after the last bucket. */
+        boolean encodeNext() throws IOException {
+            if (entries.hasNext()) {
+                Map.Entry<byte[], byte[]> entry = entries.next();
+                out.put(entry.getKey(), entry.getValue());
+                return true;
+            }
+            out.endBucket(bucket);
+            if (!tables.hasNext()) {
+                return false;
+            }
+            Table table = tables.next();
+            bucket = table.bucket();
+            entries = entriesOf(table).entrySet().iterator();
+            return true;
+        }
+
+        private Map<byte[], byte[]> entriesOf(Table table) {
+            Map<byte[], byte[]> found = new TreeMap<>(Arrays::compareUnsigned);
+            if (table != Table.CLUSTER) {
+                state.entries(table).forEach(entry -> found.put(entry.key(), entry.value()));
+            }
+            if (table == Table.META) {
+                found.put(
+                        EtcdRecordCodec.text("consistent_index"),
+                        number(state.appliedPosition().index()));
+                found.put(
+                        EtcdRecordCodec.text("term"),
+                        number(state.appliedPosition().term()));
+            }
+            return found;
+        }
+
+        private static byte[] number(long value) {
+            return ByteBuffer.allocate(Long.BYTES).putLong(value).array();
+        }
     }
 }

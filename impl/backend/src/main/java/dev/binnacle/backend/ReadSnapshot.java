@@ -8,15 +8,16 @@ import dev.binnacle.store.storage.StorageBackend.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Snapshot;
 
 /** The database as of one log entry, for copying it. While it is open, removed records keep their space. */
 final class ReadSnapshot implements AutoCloseable {
-    private static final int CANCEL_CHECK_INTERVAL = 1024;
-
     private final RocksFiles files;
     private final Snapshot snapshot;
     private final StoredState state;
@@ -48,9 +49,37 @@ final class ReadSnapshot implements AutoCloseable {
     }
 
     /** Close the cursor before the snapshot. */
-    RecordCursor records(Family family) {
-        Revision end = state.lastRecord().next();
-        return RangeCursor.records(files, snapshot, family, Revision.NONE.next(), end, RangeCursor.Use.LONG_SCAN);
+    RecordCursor records() {
+        return cursor(Family.RECORDS, allRecords());
+    }
+
+    /**
+     * Reads the heads of all records as a {@link SharedPass}.
+     *
+     * @throws CancellationException if the backend is being closed
+     */
+    <T> void readHeads(BiFunction<RecordCursor, IntConsumer, T> reader, Consumer<T> inOrder) {
+        allRecords()
+                .readInParts(
+                        files,
+                        Family.HEADS,
+                        (part, progress) -> {
+                            if (isCancelled.getAsBoolean()) {
+                                throw new CancellationException("the backend is being closed");
+                            }
+                            try (RecordCursor heads = cursor(Family.HEADS, part)) {
+                                return reader.apply(heads, progress);
+                            }
+                        },
+                        inOrder);
+    }
+
+    private RevisionRange allRecords() {
+        return new RevisionRange(Revision.NONE.next(), state.lastRecord().next());
+    }
+
+    private RecordCursor cursor(Family family, RevisionRange range) {
+        return RangeCursor.records(files, snapshot, family, range.start(), range.end(), RangeCursor.Use.LONG_SCAN);
     }
 
     /** In the order of {@link TableEntry#databaseKey}. */
@@ -58,13 +87,6 @@ final class ReadSnapshot implements AutoCloseable {
         List<TableEntry> entries = new ArrayList<>();
         RangeCursor.forEach(files, snapshot, table, entries::add);
         return entries;
-    }
-
-    /** Called by long operations for each item; throws {@link CancellationException} if the operation is cancelled. */
-    void checkNotCancelled(long workCount) {
-        if (workCount % CANCEL_CHECK_INTERVAL == 0 && isCancelled.getAsBoolean()) {
-            throw new CancellationException("the backend is being closed");
-        }
     }
 
     @Override

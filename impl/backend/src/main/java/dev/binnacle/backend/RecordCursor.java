@@ -3,8 +3,8 @@ package dev.binnacle.backend;
 import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.file.KeyValueCodec;
 import dev.binnacle.backend.file.Revision;
-import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.storage.LentRecord;
 import dev.binnacle.store.storage.RecordHead;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -62,9 +62,16 @@ final class RecordCursor implements AutoCloseable {
         return KeyValueCodec.decode(revision, current);
     }
 
-    /** In {@link Family#RECORDS}: the record, with a value that is valid until the next call of this cursor. */
-    KeyValueSlice recordInPlace() {
-        return KeyValueCodec.decodeInPlace(revision, readVerified());
+    /** In {@link Family#RECORDS}: the record, which is valid until the next call of this cursor. */
+    LentRecord lentRecord() {
+        readVerified();
+        return KeyValueCodec.lend(revision, current);
+    }
+
+    /** As above, in {@link Family#HEADS}. Of the value it has only the size. */
+    LentRecord lentHead() {
+        read();
+        return KeyValueCodec.lend(revision, current);
     }
 
     /** In {@link Family#RECORDS}: copies as much of the record as fits, unverified, and returns its whole size. */

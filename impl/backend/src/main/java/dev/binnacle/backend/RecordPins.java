@@ -83,11 +83,12 @@ final class RecordPins {
     }
 
     /** Reads the records that the database has, without a copy in the heap, as far as they fit. */
-    private void readInto(ByteBuffer buffer, long[] mains, int[] subs, @Nullable KeyValueSlice[] slices) {
+    private void readInto(
+            ByteBuffer buffer, long[] mains, int[] subs, @Nullable KeyValueSlice[] slices, boolean fillsCache) {
         if (!files.tryAcquire()) {
             return;
         }
-        try (ReadOptions options = new ReadOptions().setFillCache(false)) {
+        try (ReadOptions options = new ReadOptions().setFillCache(fillsCache)) {
             List<Wanted> wanted = new ArrayList<>(mains.length);
             for (int i = 0; i < mains.length; i++) {
                 wanted.add(new Wanted(new Revision(mains[i], subs[i]), i));
@@ -129,6 +130,7 @@ final class RecordPins {
     private final class Pin implements PinnedRecords {
         private final long lastMain;
         private final AtomicBoolean isOpen = new AtomicBoolean(true);
+        private final AtomicBoolean isUnread = new AtomicBoolean(true);
         private final AtomicReference<@Nullable SavedState> saved = new AtomicReference<>();
 
         Pin(long lastMain) {
@@ -150,7 +152,9 @@ final class RecordPins {
             @Nullable KeyValueSlice[] slices = new KeyValueSlice[mains.length];
             @Nullable MvccKeyValue[] batch = areLarge ? new MvccKeyValue[mains.length] : backend.readMany(mains, subs);
             if (areLarge) {
-                readInto(buffer, mains, subs, slices);
+                // A get of a large value is one read of a few records. The many reads of a list would flood the cache.
+                boolean isFirst = isUnread.getAndSet(false);
+                readInto(buffer, mains, subs, slices, isFirst && mains.length < RocksBackend.BATCH_COUNT_MIN);
             }
             for (int i = 0; i < slices.length; i++) {
                 if (slices[i] == null) {

@@ -45,7 +45,7 @@ public final class RestoredHistory {
         }) {
             add(digest, number);
         }
-        backend.scanInPlace(0, Long.MAX_VALUE, (main, sub, record) -> {
+        backend.scan(0, Long.MAX_VALUE, (main, sub, record) -> {
             if (record.version() > 0 && isCurrent(view, record.key(), main)) {
                 add(digest, main);
                 add(digest, record.key().length);

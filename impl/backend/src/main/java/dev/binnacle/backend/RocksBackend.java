@@ -16,8 +16,8 @@ import dev.binnacle.statemachine.storage.ReceivedSnapshot;
 import dev.binnacle.statemachine.storage.SnapshotReceiver;
 import dev.binnacle.store.BackendClosedException;
 import dev.binnacle.store.Invariant;
-import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.storage.LentRecord;
 import dev.binnacle.store.storage.PinnedRecords;
 import dev.binnacle.store.storage.RecordHead;
 import dev.binnacle.store.storage.StorageBackend.Size;
@@ -37,6 +37,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -55,7 +56,7 @@ public final class RocksBackend implements DurableBackend {
     private static final int MEASUREMENTS_MAX = 12;
 
     /** Fewer records are read one by one, which keeps their blocks in the cache. */
-    private static final int BATCH_COUNT_MIN = 16;
+    static final int BATCH_COUNT_MIN = 16;
 
     private final Semaphore measurements = new Semaphore(MEASUREMENTS_MAX);
     private final BackendConfig config;
@@ -262,28 +263,43 @@ public final class RocksBackend implements DurableBackend {
 
     @Override
     public void scan(long fromMain, long throughMain, RecordVisitor visitor) {
-        whileOpen(open ->
-                open.merge(Family.RECORDS, Use.SCAN, new Revision(fromMain, 0), throughMain, visitor, stored -> {
-                    Revision at = stored.revision();
-                    return visitor.visit(at.main(), at.sub(), stored.record());
-                }));
+        RevisionRange range = RevisionRange.of(new Revision(fromMain, 0), throughMain);
+        whileOpen(open -> open.merge(Family.RECORDS, Use.SCAN, range, visitor, stored -> {
+            Revision at = stored.revision();
+            return visitor.visit(at.main(), at.sub(), stored.record());
+        }));
     }
 
     @Override
-    public void scanInPlace(long fromMain, long throughMain, SliceVisitor visitor) {
-        RecordVisitor ofBuffered = (main, sub, record) -> visitor.visit(main, sub, KeyValueSlice.of(record));
-        Revision from = new Revision(fromMain, 0);
-        whileOpen(open -> open.merge(Family.RECORDS, Use.LONG_SCAN, from, throughMain, ofBuffered, stored -> {
-            Revision at = stored.revision();
-            return visitor.visit(at.main(), at.sub(), stored.recordInPlace());
-        }));
+    public <V extends PartVisitor> void scanInParts(long throughMain, Supplier<V> visitors, Consumer<V> inOrder) {
+        RevisionRange all = RevisionRange.of(Revision.NONE.next(), throughMain);
+        whileOpen(open -> all.readInParts(
+                open.database.files(),
+                Family.RECORDS,
+                (part, progress) -> open.visitPart(part, visitors.get(), progress),
+                inOrder));
+    }
+
+    private <V extends PartVisitor> V visitPart(RevisionRange part, V visitor, IntConsumer progress) {
+        RecordVisitor ofBuffered = (main, sub, record) -> {
+            visitor.visit(main, sub, LentRecord.of(record));
+            progress.accept(record.value().length);
+            return true;
+        };
+        merge(Family.RECORDS, Use.LONG_SCAN, part, ofBuffered, stored -> {
+            LentRecord record = stored.lentRecord();
+            visitor.visit(stored.revision().main(), stored.revision().sub(), record);
+            progress.accept(record.valueSizeBytes());
+            return true;
+        });
+        return visitor;
     }
 
     @Override
     public void scanKeys(long fromMain, int fromSub, long throughMain, KeyVisitor visitor) {
         RecordVisitor ofBuffered = (main, sub, record) -> visitor.visit(main, sub, RecordHead.of(record));
-        Revision from = new Revision(fromMain, fromSub);
-        whileOpen(open -> open.merge(Family.HEADS, Use.SCAN, from, throughMain, ofBuffered, stored -> {
+        RevisionRange range = RevisionRange.of(new Revision(fromMain, fromSub), throughMain);
+        whileOpen(open -> open.merge(Family.HEADS, Use.SCAN, range, ofBuffered, stored -> {
             Revision at = stored.revision();
             return visitor.visit(at.main(), at.sub(), stored.head());
         }));
@@ -293,17 +309,9 @@ public final class RocksBackend implements DurableBackend {
      * Visits buffered and stored records in one ascending order. A buffered write hides the stored record it changes.
      */
     private void merge(
-            Family family,
-            Use use,
-            Revision from,
-            long throughMain,
-            RecordVisitor ofBuffered,
-            Predicate<RecordCursor> ofStored) {
-        Revision start = from.main() < 0 ? new Revision(0, 0) : from;
-        if (throughMain < start.main()) {
-            return;
-        }
-        Revision end = new Revision(throughMain, Integer.MAX_VALUE);
+            Family family, Use use, RevisionRange range, RecordVisitor ofBuffered, Predicate<RecordCursor> ofStored) {
+        Revision start = range.start();
+        Revision end = range.end();
         List<BufferedWrite.RecordWrite> buffered = writeBuffer.records(start, end);
         int next = 0;
         try (RecordCursor stored = RangeCursor.records(database.files(), null, family, start, end, use)) {

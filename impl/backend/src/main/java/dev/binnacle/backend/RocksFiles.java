@@ -262,6 +262,15 @@ final class RocksFiles {
         }
     }
 
+    /** About the number of pairs. */
+    long estimatedCount(Family family) {
+        try {
+            return db.getLongProperty(family(family), "rocksdb.estimate-num-keys");
+        } catch (RocksDBException e) {
+            throw failed("read", e);
+        }
+    }
+
     /** The size of the files with data. */
     long fileBytes() {
         try {

@@ -1,6 +1,5 @@
 package dev.binnacle.backend;
 
-import dev.binnacle.backend.RocksFiles.Family;
 import dev.binnacle.backend.file.TableEntry;
 import dev.binnacle.backend.snapshot.SnapshotHeader;
 import dev.binnacle.backend.snapshot.SnapshotWriter;
@@ -24,7 +23,7 @@ final class SnapshotEncoder implements EncodedCopy.Encoder {
         this.state = state;
         writer = new SnapshotWriter(target, new SnapshotHeader(state.appliedPosition(), membership));
         writer.startTree(Trees.RECORDS);
-        records = state.records(Family.RECORDS);
+        records = state.records();
     }
 
     @Override

@@ -151,10 +151,9 @@ class BackendResourcesTest {
     }
 
     @Test
-    void a_long_operation_looks_for_a_stop_after_each_1024_items() {
+    void the_measuring_of_a_copy_ends_when_the_member_stops() {
         try (ReadSnapshot state = new ReadSnapshot(database.files(), () -> true)) {
-            state.checkNotCancelled(1_023);
-            assertThatThrownBy(() -> state.checkNotCancelled(2_048)).isInstanceOf(CancellationException.class);
+            assertThatThrownBy(() -> EtcdDatabaseEncoder.measure(state)).isInstanceOf(CancellationException.class);
         }
     }
 

@@ -50,6 +50,26 @@ class RecordPinsTest {
     }
 
     @Test
+    void the_first_large_record_of_a_response_stays_in_the_cache_and_the_later_ones_do_not() {
+        try (RocksBackend backend = open("a")) {
+            for (int main = 3; main <= 5; main++) {
+                backend.append(main, 0, record(main, 0, 100_000));
+                backend.markApplied(main, 1);
+            }
+            backend.flush();
+            long bytesBefore = backend.nativeMemoryBytes();
+
+            try (PinnedRecords pinned = backend.pinRecords()) {
+                for (int main = 3; main <= 5; main++) {
+                    pinned.read(new long[] {main}, new int[] {0}, ByteBuffer.allocateDirect(200_000));
+                }
+            }
+
+            assertThat(backend.nativeMemoryBytes() - bytesBefore).isBetween(100_000L, 150_000L);
+        }
+    }
+
+    @Test
     void large_records_are_read_into_the_buffer_as_far_as_they_fit() {
         try (RocksBackend backend = open("a")) {
             backend.append(3, 0, record(3, 0, 5_000));

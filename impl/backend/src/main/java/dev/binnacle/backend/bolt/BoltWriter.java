@@ -7,11 +7,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,11 +25,16 @@ public final class BoltWriter {
     /** As in bbolt, a branch page has at least two elements. */
     private static final int ELEMENTS_MIN = 2;
 
+    private static final int ELEMENTS_MAX = PAGE_SIZE_BYTES / BoltFormat.ELEMENT_BYTES;
     private static final byte[] ZEROS = new byte[PAGE_SIZE_BYTES];
 
     private final @Nullable OutputStream out;
     private final Layout expected;
     private final Map<String, byte[]> buckets = new TreeMap<>();
+
+    /** The part of a page before its keys and values. */
+    private final ByteBuffer elements = ByteBuffer.allocate(PAGE_SIZE_BYTES).order(ByteOrder.LITTLE_ENDIAN);
+
     private long pageCount = METAS;
     private Level leaves = new Level(BoltFormat.LEAF);
 
@@ -44,8 +47,11 @@ public final class BoltWriter {
         }
     }
 
-    /** @param number in a leaf, 1 if the value is a bucket and 0 otherwise; in a branch, the id of the child page */
-    private record Element(byte[] key, int valueSizeBytes, long number) {}
+    /** Puts a key and then its value into an array, and returns the offset after them. */
+    @FunctionalInterface
+    public interface Contents {
+        int put(byte[] target, int offset);
+    }
 
     /** Creates a writer that writes nothing: its {@link #finish} returns the layout. */
     public BoltWriter() {
@@ -84,12 +90,17 @@ public final class BoltWriter {
 
     /** Adds an entry to the current bucket. Keys must not be empty and must ascend in unsigned byte order. */
     public void put(byte[] key, byte[] value) throws IOException {
-        put(key, value.length, target -> target.put(value));
+        put(key.length, value.length, contentsOf(key, value));
     }
 
-    /** @param valueWriter puts exactly the value into the buffer; a writer that only measures does not call it */
-    public void put(byte[] key, int valueSizeBytes, Consumer<ByteBuffer> valueWriter) throws IOException {
-        leaves.add(new Element(key, valueSizeBytes, 0), valueWriter);
+    /** As above. A writer that only measures does not ask for the contents. */
+    public void put(int keySizeBytes, int valueSizeBytes, Contents contents) throws IOException {
+        leaves.add(keySizeBytes, valueSizeBytes, 0, contents);
+    }
+
+    private static Contents contentsOf(byte[] key, byte[] value) {
+        return (target, offset) ->
+                ByteBuffer.wrap(target).position(offset).put(key).put(value).position();
     }
 
     /** Ends the current bucket and names it. Later entries belong to the next bucket. */
@@ -109,7 +120,8 @@ public final class BoltWriter {
     public Layout finish() throws IOException {
         for (Map.Entry<String, byte[]> bucket : buckets.entrySet()) {
             byte[] header = bucket.getValue();
-            leaves.add(new Element(bucket.getKey().getBytes(UTF_8), header.length, 1), target -> target.put(header));
+            byte[] name = bucket.getKey().getBytes(UTF_8);
+            leaves.add(name.length, header.length, 1, contentsOf(name, header));
         }
         Layout layout = new Layout(endTree(), pageCount);
         if (out != null && !layout.equals(expected)) {
@@ -122,89 +134,99 @@ public final class BoltWriter {
     private long endTree() throws IOException {
         Level level = leaves;
         leaves = new Level(BoltFormat.LEAF);
-        while (true) {
-            Element last = level.endPage();
-            if (level.above == null) {
-                return last.number;
-            }
-            level.above.add(last, noValue -> {});
+        while (level.above != null) {
+            level.endPageBelow(level.above);
             level = level.above;
         }
+        return level.endPage();
     }
 
     /** The current page at one height of a tree. Finished pages are elements of the level above. */
     private final class Level {
         private final short kind;
-        private final List<Element> elements = new ArrayList<>();
-        private long sizeBytes = BoltFormat.PAGE_HEADER_BYTES;
+        private final int[] keySizes = new int[ELEMENTS_MAX];
+        private final int[] valueSizes = new int[ELEMENTS_MAX];
+
+        /** In a leaf, 1 if the value is a bucket and 0 otherwise; in a branch, the id of the child page. */
+        private final long[] numbers = new long[ELEMENTS_MAX];
+
+        private int count;
+        private int contentBytes;
         private @Nullable Level above;
 
         /** The keys and values of the page. Where they begin in it is known only at its end. */
-        private ByteBuffer contents = ByteBuffer.allocate(PAGE_SIZE_BYTES);
+        private byte[] contents = new byte[PAGE_SIZE_BYTES];
 
         Level(short kind) {
             this.kind = kind;
         }
 
         boolean isEmpty() {
-            return elements.isEmpty();
+            return count == 0;
         }
 
-        void add(Element element, Consumer<ByteBuffer> valueWriter) throws IOException {
-            int contentBytes = element.key.length + element.valueSizeBytes;
-            long addedBytes = (long) BoltFormat.ELEMENT_BYTES + contentBytes;
-            if (elements.size() >= ELEMENTS_MIN && sizeBytes + addedBytes > PAGE_SIZE_BYTES) {
+        private long sizeBytes() {
+            return BoltFormat.PAGE_HEADER_BYTES + (long) count * BoltFormat.ELEMENT_BYTES + contentBytes;
+        }
+
+        void add(int keySizeBytes, int valueSizeBytes, long number, Contents added) throws IOException {
+            int addedBytes = Math.addExact(keySizeBytes, valueSizeBytes);
+            if (count >= ELEMENTS_MIN && sizeBytes() + BoltFormat.ELEMENT_BYTES + addedBytes > PAGE_SIZE_BYTES) {
                 above = above == null ? new Level(BoltFormat.BRANCH) : above;
-                above.add(endPage(), noValue -> {});
+                endPageBelow(above);
             }
-            elements.add(element);
-            sizeBytes += addedBytes;
+            int end = Math.addExact(contentBytes, addedBytes);
             if (out != null) {
-                int end = Math.addExact(contents.position(), contentBytes);
-                if (end > contents.capacity()) {
-                    contents = ByteBuffer.allocate(end + end / 8).put(contents.flip());
-                }
-                valueWriter.accept(contents.put(element.key));
-                Invariant.check(contents.position() == end, "a value has the size that was announced");
+                contents = end > contents.length ? Arrays.copyOf(contents, end + end / 8) : contents;
+                Invariant.check(added.put(contents, contentBytes) == end, "a value has the size that was announced");
             }
+            keySizes[count] = keySizeBytes;
+            valueSizes[count] = valueSizeBytes;
+            numbers[count++] = number;
+            contentBytes = end;
         }
 
-        /** Writes the page and returns its element for the level above. */
-        private Element endPage() throws IOException {
-            int pageSizes = Math.toIntExact((sizeBytes + PAGE_SIZE_BYTES - 1) / PAGE_SIZE_BYTES);
+        /** Writes the page, and adds its first key to the level above. */
+        void endPageBelow(Level branch) throws IOException {
+            int keySizeBytes = keySizes[0];
+            branch.add(keySizeBytes, 0, endPage(), (target, offset) -> {
+                System.arraycopy(contents, 0, target, offset, keySizeBytes);
+                return offset + keySizeBytes;
+            });
+        }
+
+        /** Writes the page and returns its id. */
+        long endPage() throws IOException {
+            int pageSizes = Math.toIntExact(Math.ceilDiv(sizeBytes(), PAGE_SIZE_BYTES));
             if (out != null) {
-                out.write(encodeElements(pageSizes));
-                out.write(contents.array(), 0, contents.position());
-                out.write(ZEROS, 0, (int) ((long) pageSizes * PAGE_SIZE_BYTES - sizeBytes));
-                contents.clear();
+                encodeElements(pageSizes);
+                out.write(elements.array(), 0, elements.position());
+                out.write(contents, 0, contentBytes);
+                out.write(ZEROS, 0, (int) ((long) pageSizes * PAGE_SIZE_BYTES - sizeBytes()));
             }
-            Element page = new Element(elements.get(0).key, 0, pageCount);
+            long id = pageCount;
             pageCount += pageSizes;
-            elements.clear();
-            sizeBytes = BoltFormat.PAGE_HEADER_BYTES;
-            return page;
+            count = 0;
+            contentBytes = 0;
+            return id;
         }
 
-        /** The part of the page before its keys and values. */
-        private byte[] encodeElements(int pageSizes) {
-            byte[] bytes = new byte[BoltFormat.PAGE_HEADER_BYTES + elements.size() * BoltFormat.ELEMENT_BYTES];
-            ByteBuffer page = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-            page.putLong(pageCount)
-                    .putShort(kind)
-                    .putShort((short) elements.size())
-                    .putInt(pageSizes - 1);
-            int dataOffset = bytes.length;
-            for (Element element : elements) {
+        private void encodeElements(int pageSizes) {
+            ByteBuffer page = elements.clear();
+            page.putLong(pageCount).putShort(kind).putShort((short) count).putInt(pageSizes - 1);
+            int dataOffset = BoltFormat.PAGE_HEADER_BYTES + count * BoltFormat.ELEMENT_BYTES;
+            for (int i = 0; i < count; i++) {
                 int offset = dataOffset - page.position();
                 if (kind == BoltFormat.LEAF) {
-                    page.putInt((int) element.number).putInt(offset);
-                    page.putInt(element.key.length).putInt(element.valueSizeBytes);
+                    page.putInt((int) numbers[i])
+                            .putInt(offset)
+                            .putInt(keySizes[i])
+                            .putInt(valueSizes[i]);
                 } else {
-                    page.putInt(offset).putInt(element.key.length).putLong(element.number);
+                    page.putInt(offset).putInt(keySizes[i]).putLong(numbers[i]);
                 }
-                dataOffset += element.key.length + element.valueSizeBytes;
+                dataOffset += keySizes[i] + valueSizes[i];
             }
-            return bytes;
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.binnacle.backend.file;
 
 import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.storage.LentRecord;
 import dev.binnacle.store.storage.RecordHead;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -88,6 +89,22 @@ public final class KeyValueCodec {
                 stored.getLong(VERSION_OFFSET),
                 stored.slice(KEY_OFFSET + key.length, stored.limit() - KEY_OFFSET - key.length),
                 stored.getLong(LEASE_OFFSET));
+    }
+
+    /** @param stored begins with a valid record, or with its head if nobody reads the value */
+    public static LentRecord lend(Revision at, byte[] stored) {
+        int keyEnd = keyEnd(stored);
+        return new LentRecord(
+                stored,
+                KEY_OFFSET,
+                keyEnd - KEY_OFFSET,
+                stored,
+                keyEnd,
+                sizeBytes(stored) - keyEnd,
+                createRevision(stored),
+                at.main(),
+                version(stored),
+                lease(stored));
     }
 
     public static byte[] head(byte[] stored) {

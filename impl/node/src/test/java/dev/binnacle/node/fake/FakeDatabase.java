@@ -15,7 +15,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The database of the store, in memory. */
@@ -52,9 +54,9 @@ public final class FakeDatabase extends FakeState implements DurableBackend, For
     }
 
     @Override
-    public void scanInPlace(long fromMain, long throughMain, SliceVisitor visitor) {
+    public <V extends PartVisitor> void scanInParts(long throughMain, Supplier<V> visitors, Consumer<V> inOrder) {
         onScan.run();
-        contents.scanInPlace(fromMain, throughMain, visitor);
+        contents.scanInParts(throughMain, visitors, inOrder);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.binnacle.store.mvcc;
 
+import dev.binnacle.store.storage.LentRecord;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +23,8 @@ final class KeptRecords {
     /** Has a bit for each record in the index that is not kept. Several records share a bit. */
     private @Nullable BitSet doubtful;
 
-    /** The fingerprints of the kept records in the index, less those that {@link #contains} has accepted. */
-    private long balance;
+    /** The sum for the kept records in the index. */
+    private long fingerprints;
 
     KeptRecords(KeyTree<KeyHistory> tree, long compactRevision, long revision) {
         this.tree = tree;
@@ -40,7 +41,7 @@ final class KeptRecords {
             for (int index = history.indexAt(compactRevision); index >= 0; index--) {
                 long fingerprint = fingerprintOf(history.mainOf(index), history.subOf(index));
                 if (index == keptIndex) {
-                    balance += fingerprint;
+                    fingerprints += fingerprint;
                 } else {
                     bits.set(Math.floorMod(fingerprint, filterBits));
                 }
@@ -50,18 +51,21 @@ final class KeptRecords {
         doubtful = bits;
     }
 
-    /** Ask once for each record through the compact revision. */
-    boolean contains(long main, int sub, byte[] key) {
-        long fingerprint = fingerprintOf(main, sub);
-        boolean isLikely = doubtful != null && key.length > 0 && !doubtful.get(Math.floorMod(fingerprint, filterBits));
-        boolean isKept = isLikely || isKeptIn(tree.get(key), main, sub);
-        balance -= isKept ? fingerprint : 0;
-        return isKept;
+    /** For a record through the compact revision. Several threads may ask at once. */
+    boolean contains(long main, int sub, LentRecord record) {
+        boolean isLikely = doubtful != null
+                && record.keySizeBytes() > 0
+                && !doubtful.get(Math.floorMod(fingerprintOf(main, sub), filterBits));
+        return isLikely || isKeptIn(tree.get(record.key()), main, sub);
     }
 
-    /** After the last record: whether all answers were right. Without a survey they always are. */
-    boolean wasRight() {
-        return doubtful == null || balance == 0;
+    /**
+     * After the last record: whether all answers were right. Without a survey they always are.
+     *
+     * @param acceptedFingerprints the sum for the records that {@link #contains} has accepted
+     */
+    boolean wasRight(long acceptedFingerprints) {
+        return doubtful == null || acceptedFingerprints == fingerprints;
     }
 
     private boolean isKeptIn(@Nullable KeyHistory history, long main, int sub) {
@@ -76,7 +80,7 @@ final class KeptRecords {
     }
 
     /** Sums of fingerprints are equal only for equal sets of records, short of a chance of 2^-64. */
-    private static long fingerprintOf(long main, int sub) {
+    static long fingerprintOf(long main, int sub) {
         return mix(mix(main) + sub);
     }
 

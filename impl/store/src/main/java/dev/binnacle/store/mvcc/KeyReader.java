@@ -50,7 +50,11 @@ record KeyReader(
     }
 
     void countRead(int sizeBytes) {
-        meter.accept(WORK_PER_RECORD + sizeBytes / BYTES_PER_WORK);
+        meter.accept(workOfRead(sizeBytes));
+    }
+
+    static int workOfRead(int sizeBytes) {
+        return WORK_PER_RECORD + sizeBytes / BYTES_PER_WORK;
     }
 
     /** The newest compact revision stored in the backend. */

@@ -1,7 +1,7 @@
 package dev.binnacle.store.mvcc;
 
-import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.storage.LentRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -72,16 +72,20 @@ final class RevisionCompaction {
         if (hasMore) {
             next = records.remove(countMax).position;
         }
-        records.forEach(record -> visit(record.position.main, record.position.sub, record.key));
+        KeyHash.Part part = hash == null ? null : hash.newPart();
+        records.forEach(record -> visit(record.position.main, record.position.sub, record.key, part));
+        if (hash != null && part != null) {
+            hash.append(part);
+        }
         return hasMore;
     }
 
-    private void visit(long main, int sub, byte[] key) {
+    private void visit(long main, int sub, byte[] key, KeyHash.@Nullable Part hashed) {
         state.newRecordCount -= main > compactRevision ? 1 : 0;
         KeyHistory history = key.length == 0 ? null : state.tree.get(key);
-        if (hash != null) {
+        if (hashed != null) {
             MvccKeyValue record = Objects.requireNonNull(state.backend.read(main, sub), "a visited record exists");
-            hash.add(main, sub, KeyValueSlice.of(record));
+            hashed.visit(main, sub, LentRecord.of(record));
         }
         // The hash needs the untrimmed history for the last change that the previous compaction has kept.
         boolean precedesLastKept = main == compactRevision

@@ -187,18 +187,17 @@ record StoreView(
     private HashKv hashAt(long at, long compacted, boolean expectsIndexedRecords) {
         KeyHash hash = new KeyHash(keys.tree(), at, compacted);
         if (expectsIndexedRecords) {
-            hash.kept().survey();
+            hash.surveyIndex();
         }
-        keys.backend().scanInPlace(0, at, (main, sub, record) -> {
-            keys.countRead(record.value().remaining());
-            hash.add(main, sub, record);
-            return true;
+        keys.backend().scanInParts(at, hash::newPart, part -> {
+            keys.meter().accept(part.work());
+            hash.append(part);
         });
         long compactedNow = KeyReader.scheduledCompactRevision(keys.backend());
         if (compactedNow > at) {
             return new HashKv(0, compactedNow, at, StoreError.COMPACTED);
         }
-        return compactedNow > compacted || !hash.kept().wasRight()
+        return compactedNow > compacted || !hash.isRight()
                 ? hashAt(at, Math.max(compacted, compactedNow), false)
                 : new HashKv(hash.value(), compacted, at, null);
     }

@@ -1,7 +1,6 @@
 package dev.binnacle.store.storage;
 
 import dev.binnacle.store.Alarm;
-import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.MvccKeyValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -11,12 +10,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Encodes records as etcd's database stores them. HashKV hashes these bytes, the tables store them, and backups in
  * etcd's format contain them. The protobuf encoding is canonical: ascending field numbers, no zero values.
+ *
+ * <p>The methods that put bytes into an array need room for them, and return the offset after them.
  */
 public final class EtcdRecordCodec {
     /** Name of the bucket with the key-value records. Each of the other buckets is a {@link StorageBackend.Table}. */
     public static final String RECORDS = "key";
 
     public static final int REVISION_KEY_BYTES_MAX = 18;
+
+    /** A tag and a varint. */
+    private static final int FIELD_BYTES_MAX = 11;
+
+    /** The size of {@code mvccpb.KeyValue} without the bytes of its key and its value. */
+    public static final int FIELDS_BYTES_MAX = 6 * FIELD_BYTES_MAX;
 
     private static final byte[] EMPTY = {};
     static final int VARINT = 0;
@@ -28,16 +35,21 @@ public final class EtcdRecordCodec {
      * The key of a record: 8 bytes main revision, {@code '_'}, 8 bytes sub revision, and {@code 't'} for a tombstone.
      */
     public static byte[] revisionKey(long main, long sub, boolean isTombstone) {
-        ByteBuffer bytes = ByteBuffer.allocate(REVISION_KEY_BYTES_MAX - (isTombstone ? 0 : 1));
-        putRevisionKey(main, sub, isTombstone, bytes);
-        return bytes.array();
+        byte[] bytes = new byte[revisionKeySizeBytes(isTombstone)];
+        putRevisionKey(main, sub, isTombstone, bytes, 0);
+        return bytes;
     }
 
-    public static void putRevisionKey(long main, long sub, boolean isTombstone, ByteBuffer target) {
-        target.putLong(main).put((byte) '_').putLong(sub);
+    public static int revisionKeySizeBytes(boolean isTombstone) {
+        return REVISION_KEY_BYTES_MAX - (isTombstone ? 0 : 1);
+    }
+
+    public static int putRevisionKey(long main, long sub, boolean isTombstone, byte[] target, int offset) {
+        ByteBuffer.wrap(target).position(offset).putLong(main).put((byte) '_').putLong(sub);
         if (isTombstone) {
-            target.put((byte) 't');
+            target[offset + REVISION_KEY_BYTES_MAX - 1] = 't';
         }
+        return offset + revisionKeySizeBytes(isTombstone);
     }
 
     public static long mainRevision(byte[] revision) {
@@ -51,48 +63,70 @@ public final class EtcdRecordCodec {
 
     /** Encodes {@code mvccpb.KeyValue}; for a tombstone only the key. */
     public static byte[] encodeKeyValue(MvccKeyValue record) {
-        ByteBuffer bytes = ByteBuffer.allocate(keyValueSizeBytes(RecordHead.of(record)));
-        putKeyValue(KeyValueSlice.of(record), bytes);
-        return bytes.array();
+        LentRecord lent = LentRecord.of(record);
+        byte[] bytes = new byte[keyValueSizeBytes(lent)];
+        putKeyValue(lent, bytes, 0);
+        return bytes;
     }
 
-    /** The size of the result of {@link #encodeKeyValue}. */
-    public static int keyValueSizeBytes(RecordHead head) {
-        return (head.version() == 0 ? new RecordHead(head.key(), 0, 0, 0, 0, 0) : head).messageSizeBytes();
+    /** The size of the result of {@link #encodeKeyValue}. It reads neither the key nor the value. */
+    public static int keyValueSizeBytes(LentRecord record) {
+        return record.version() == 0
+                ? RecordHead.messageSizeBytes(record.keySizeBytes(), 0, 0, 0, 0, 0)
+                : RecordHead.messageSizeBytes(
+                        record.keySizeBytes(),
+                        record.createRevision(),
+                        record.modRevision(),
+                        record.version(),
+                        record.valueSizeBytes(),
+                        record.lease());
     }
 
-    /** As {@link #encodeKeyValue}, into a buffer that has room for it. */
-    public static void putKeyValue(KeyValueSlice record, ByteBuffer target) {
-        if (record.key().length > 0) {
-            putField(1, LENGTH_DELIMITED, record.key().length, target).put(record.key());
-        }
+    /** The bytes of the value that the message contains. */
+    public static int valueSizeBytes(LentRecord record) {
+        return record.version() == 0 ? 0 : record.valueSizeBytes();
+    }
+
+    /** As {@link #encodeKeyValue}. */
+    public static int putKeyValue(LentRecord record, byte[] target, int offset) {
+        int valueOffset = putBeforeValue(record, target, offset);
+        int valueBytes = valueSizeBytes(record);
+        System.arraycopy(record.valueBytes(), record.valueOffset(), target, valueOffset, valueBytes);
+        return putAfterValue(record, target, valueOffset + valueBytes);
+    }
+
+    public static int putBeforeValue(LentRecord record, byte[] target, int offset) {
+        int end = putUnlessZero(1, LENGTH_DELIMITED, record.keySizeBytes(), target, offset);
+        System.arraycopy(record.keyBytes(), record.keyOffset(), target, end, record.keySizeBytes());
+        end += record.keySizeBytes();
         if (record.version() != 0) {
-            putNumber(2, record.createRevision(), target);
-            putNumber(3, record.modRevision(), target);
-            putNumber(4, record.version(), target);
-            if (record.value().hasRemaining()) {
-                putField(5, LENGTH_DELIMITED, record.value().remaining(), target)
-                        .put(record.value().duplicate());
-            }
-            putNumber(6, record.lease(), target);
+            end = putUnlessZero(2, VARINT, record.createRevision(), target, end);
+            end = putUnlessZero(3, VARINT, record.modRevision(), target, end);
+            end = putUnlessZero(4, VARINT, record.version(), target, end);
+            end = putUnlessZero(5, LENGTH_DELIMITED, record.valueSizeBytes(), target, end);
         }
+        return end;
     }
 
-    private static void putNumber(int field, long value, ByteBuffer target) {
-        if (value != 0) {
-            putField(field, VARINT, value, target);
-        }
+    public static int putAfterValue(LentRecord record, byte[] target, int offset) {
+        return record.version() == 0 ? offset : putUnlessZero(6, VARINT, record.lease(), target, offset);
+    }
+
+    private static int putUnlessZero(int field, int type, long number, byte[] target, int offset) {
+        return number == 0 ? offset : putField(field, type, number, target, offset);
     }
 
     /** Writes a tag and a varint, which is the field's value or its length. */
-    private static ByteBuffer putField(int field, int type, long number, ByteBuffer target) {
-        target.put((byte) ((field << 3) | type));
+    private static int putField(int field, int type, long number, byte[] target, int offset) {
+        target[offset] = (byte) ((field << 3) | type);
+        int last = offset + 1;
         long remaining = number;
         while ((remaining & ~0x7fL) != 0) {
-            target.put((byte) (remaining | 0x80));
+            target[last++] = (byte) (remaining | 0x80);
             remaining >>>= 7;
         }
-        return target.put((byte) remaining);
+        target[last] = (byte) remaining;
+        return last + 1;
     }
 
     public static byte[] leaseKey(long leaseId) {
@@ -179,17 +213,16 @@ public final class EtcdRecordCodec {
 
     /** Builds a protobuf message. */
     static final class ProtobufMessage {
-        /** A tag and a varint. */
-        private static final int FIELD_BYTES_MAX = 11;
-
-        private ByteBuffer bytes;
+        private byte[] bytes;
+        private int end;
 
         ProtobufMessage(int sizeBytes) {
-            bytes = ByteBuffer.allocate(sizeBytes);
+            bytes = new byte[sizeBytes];
         }
 
         void number(int field, long value) {
-            putNumber(field, value, withRoomFor(0));
+            reserve(0);
+            end = putUnlessZero(field, VARINT, value, bytes, end);
         }
 
         void bytes(int field, byte[] value) {
@@ -200,20 +233,20 @@ public final class EtcdRecordCodec {
 
         /** Adds an embedded message, also if it is empty. */
         void message(int field, byte[] value) {
-            putField(field, LENGTH_DELIMITED, value.length, withRoomFor(value.length))
-                    .put(value);
+            reserve(value.length);
+            end = putField(field, LENGTH_DELIMITED, value.length, bytes, end);
+            System.arraycopy(value, 0, bytes, end, value.length);
+            end += value.length;
         }
 
-        private ByteBuffer withRoomFor(int contentBytes) {
-            if (bytes.remaining() < FIELD_BYTES_MAX + contentBytes) {
-                bytes = ByteBuffer.allocate(2 * bytes.capacity() + FIELD_BYTES_MAX + contentBytes)
-                        .put(bytes.flip());
+        private void reserve(int contentBytes) {
+            if (bytes.length - end < FIELD_BYTES_MAX + contentBytes) {
+                bytes = Arrays.copyOf(bytes, 2 * bytes.length + FIELD_BYTES_MAX + contentBytes);
             }
-            return bytes;
         }
 
         byte[] toByteArray() {
-            return Arrays.copyOf(bytes.array(), bytes.position());
+            return Arrays.copyOf(bytes, end);
         }
     }
 }

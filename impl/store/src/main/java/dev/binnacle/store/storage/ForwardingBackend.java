@@ -1,6 +1,8 @@
 package dev.binnacle.store.storage;
 
 import dev.binnacle.store.MvccKeyValue;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,8 +68,8 @@ public interface ForwardingBackend extends StorageBackend {
     }
 
     @Override
-    default void scanInPlace(long fromMain, long throughMain, SliceVisitor visitor) {
-        delegate().scanInPlace(fromMain, throughMain, visitor);
+    default <V extends PartVisitor> void scanInParts(long throughMain, Supplier<V> visitors, Consumer<V> inOrder) {
+        delegate().scanInParts(throughMain, visitors, inOrder);
     }
 
     @Override

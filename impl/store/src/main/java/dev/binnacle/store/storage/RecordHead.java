@@ -28,12 +28,21 @@ public record RecordHead(
 
     /** A record with an empty key is no tombstone: it only raises the store's revision. */
     public boolean isTombstone() {
-        return version == 0 && key.length > 0;
+        return isTombstone(key.length, version);
+    }
+
+    static boolean isTombstone(int keySizeBytes, long version) {
+        return version == 0 && keySizeBytes > 0;
     }
 
     /** The size of the record as the message {@code mvccpb.KeyValue}, which omits empty fields. */
     public int messageSizeBytes() {
-        return bytesFieldSize(key.length)
+        return messageSizeBytes(key.length, createRevision, modRevision, version, valueSizeBytes, lease);
+    }
+
+    static int messageSizeBytes(
+            int keySizeBytes, long createRevision, long modRevision, long version, int valueSizeBytes, long lease) {
+        return bytesFieldSize(keySizeBytes)
                 + numberFieldSize(createRevision)
                 + numberFieldSize(modRevision)
                 + numberFieldSize(version)

@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,9 +75,20 @@ public interface StorageBackend {
      */
     void scan(long fromMain, long throughMain, RecordVisitor visitor);
 
-    /** As {@link #scan}, for a long pass that keeps no value: each is valid only until the visitor returns. */
-    default void scanInPlace(long fromMain, long throughMain, SliceVisitor visitor) {
-        scan(fromMain, throughMain, (main, sub, record) -> visitor.visit(main, sub, KeyValueSlice.of(record)));
+    /**
+     * Visits all records through main revision {@code throughMain} in consecutive parts, each with a visitor of its
+     * own. Other threads may create the visitors and pass records to them, also to several at once. Thread-safe.
+     *
+     * @param inOrder receives each visitor after its last record, on the calling thread. It may end the pass with an
+     *     exception
+     */
+    default <V extends PartVisitor> void scanInParts(long throughMain, Supplier<V> visitors, Consumer<V> inOrder) {
+        V visitor = visitors.get();
+        scan(0, throughMain, (main, sub, record) -> {
+            visitor.visit(main, sub, LentRecord.of(record));
+            return true;
+        });
+        inOrder.accept(visitor);
     }
 
     /**
@@ -122,10 +135,10 @@ public interface StorageBackend {
         boolean visit(long main, int sub, MvccKeyValue record);
     }
 
-    /** Receives each record with a value that is only lent; returns whether to continue. */
+    /** Receives each record of a part, which is valid until the call returns. */
     @FunctionalInterface
-    interface SliceVisitor {
-        boolean visit(long main, int sub, KeyValueSlice record);
+    interface PartVisitor {
+        void visit(long main, int sub, LentRecord record);
     }
 
     /** Receives each record without its value; returns whether to continue. */

@@ -3,13 +3,15 @@ package dev.binnacle.store.mvcc;
 import static dev.binnacle.store.TestCommands.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.TestCommands;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.storage.ForwardingBackend;
+import dev.binnacle.store.storage.LentRecord;
 import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.store.storage.StorageBackend;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,12 +29,14 @@ class KeptRecordsTest implements ForwardingBackend {
 
     /** The database of a snapshot from the leader may still have a record that this member has removed. */
     @Override
-    public void scanInPlace(long fromMain, long throughMain, SliceVisitor visitor) {
+    public <V extends PartVisitor> void scanInParts(long throughMain, Supplier<V> visitors, Consumer<V> inOrder) {
         scanCount++;
         if (hasRemovedRecord) {
-            visitor.visit(2, 0, KeyValueSlice.of(new MvccKeyValue(bytes("k0"), 2, 2, 1, bytes("v"), 0)));
+            V first = visitors.get();
+            first.visit(2, 0, LentRecord.of(new MvccKeyValue(bytes("k0"), 2, 2, 1, bytes("v"), 0)));
+            inOrder.accept(first);
         }
-        memory.scanInPlace(fromMain, throughMain, visitor);
+        memory.scanInParts(throughMain, visitors, inOrder);
     }
 
     private void apply(Command command) {

@@ -6,6 +6,8 @@ import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.store.storage.StorageBackend;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A backend in memory that counts how its records are read. */
@@ -41,9 +43,9 @@ final class ObservedBackend implements ForwardingBackend {
     }
 
     @Override
-    public void scanInPlace(long fromMain, long throughMain, SliceVisitor visitor) {
+    public <V extends PartVisitor> void scanInParts(long throughMain, Supplier<V> visitors, Consumer<V> inOrder) {
         runBeforeScan();
-        memory.scanInPlace(fromMain, throughMain, visitor);
+        memory.scanInParts(throughMain, visitors, inOrder);
     }
 
     private void runBeforeScan() {

@@ -93,7 +93,7 @@ class StoreViewTest {
         View metered = store.view().metered(work::add);
 
         assertThat(metered.hashKv(0)).isEqualTo(store.view().hashKv(0));
-        assertThat(work).as("one for each record").hasSize(3);
+        assertThat(work.getFirst()).as("for three records").isGreaterThanOrEqualTo(3 * KeyReader.workOfRead(0));
         work.clear();
         assertThat(metered.range(RangeQuery.single(KEY)).result()).isInstanceOf(Result.Range.class);
         assertThat(work).isNotEmpty();
