@@ -33,8 +33,11 @@ final class SnapshotStreamHandler {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotStreamHandler.class);
     private static final int CHUNK_BYTES = 32 << 10;
 
-    /** Chunks that are read at once, so that a copy does not need two changes of thread for each. */
-    private static final int CHUNKS_PER_READ = 16;
+    /**
+     * Chunks that are read at once, so that a copy does not need two changes of thread for each. The next ones are read
+     * while these are sent, so a slow client holds twice as many.
+     */
+    private static final int CHUNKS_PER_READ = 8;
 
     /** The buffers of one copy with values of the largest usual size. */
     private static final int COPY_BYTES = 12 << 20;
@@ -64,6 +67,7 @@ final class SnapshotStreamHandler {
         private final StreamingCall<SnapshotResponse> stream;
         private final UnreadResponses buffers;
         private @Nullable SnapshotCursor paused;
+        private List<SnapshotResponse> unsent = List.of();
 
         SnapshotStreamCall(StreamingCall<SnapshotResponse> stream) {
             this.stream = stream;
@@ -113,15 +117,29 @@ final class SnapshotStreamHandler {
             if (stream.isClosed()) {
                 cursor.close();
             } else if (stream.isReady()) {
-                read(cursor);
+                sendAndRead(cursor);
             } else {
                 buffers.reservation().setWaitingForClient(true);
                 paused = cursor;
             }
         }
 
-        private void read(SnapshotCursor cursor) {
+        private void sendAndRead(SnapshotCursor cursor) {
             buffers.reservation().setWaitingForClient(false);
+            List<SnapshotResponse> chunks = unsent;
+            unsent = List.of();
+            if (cursor.isDone) {
+                cursor.close();
+                chunks.forEach(stream::send);
+                metrics.recordSnapshot(cursor.startNs);
+                stream.close(Status.OK);
+            } else {
+                read(cursor);
+                chunks.forEach(stream::send);
+            }
+        }
+
+        private void read(SnapshotCursor cursor) {
             try {
                 stream.runOn(readExecutor.of(stream.connection()), () -> {
                     try {
@@ -146,14 +164,8 @@ final class SnapshotStreamHandler {
         }
 
         private void onChunks(SnapshotCursor cursor, List<SnapshotResponse> chunks) {
-            chunks.forEach(stream::send);
-            if (cursor.isDone) {
-                cursor.close();
-                metrics.recordSnapshot(cursor.startNs);
-                stream.close(Status.OK);
-            } else {
-                continueOrPause(cursor);
-            }
+            unsent = chunks;
+            continueOrPause(cursor);
         }
 
         @Override
@@ -161,7 +173,7 @@ final class SnapshotStreamHandler {
             SnapshotCursor cursor = paused;
             if (cursor != null && stream.isReady()) {
                 paused = null;
-                read(cursor);
+                sendAndRead(cursor);
             }
         }
     }

@@ -30,6 +30,7 @@ class SnapshotStreamHandlerTest {
     private final SteppedServer server =
             new SteppedServer(TestServer.limitsWith(Share.RESPONSES, 15 << 20), StoreConfig.DEFAULT);
     private int closedCount;
+    private int readBytes;
     private boolean isDatabaseClosed;
 
     private SteppedCall<SnapshotRequest, SnapshotResponse> snapshot(byte[] file, long sizeBytes, int receivableCount) {
@@ -40,6 +41,7 @@ class SnapshotStreamHandlerTest {
                         if (isDatabaseClosed) {
                             throw new BackendClosedException();
                         }
+                        readBytes += length;
                         return super.read(buffer, offset, length);
                     }
 
@@ -83,12 +85,13 @@ class SnapshotStreamHandlerTest {
     }
 
     @Test
-    void sixteen_chunks_are_read_each_time_that_the_client_is_ready() {
+    void each_time_that_the_client_is_ready_eight_chunks_are_sent_and_the_next_eight_are_read() {
         var call = snapshotOf(33, 0);
         assertThat(call.responses()).isEmpty();
 
         call.receive(1);
-        assertThat(call.responses()).hasSize(16);
+        assertThat(call.responses()).hasSize(8);
+        assertThat(readBytes).isEqualTo(16 * CHUNK_BYTES);
         assertThat(closedCount).isZero();
         call.receiveAll();
 
