@@ -140,11 +140,13 @@ public final class WalAgent implements Agent {
         log.append(hardState, persist.entries());
         metrics.recordAppend(startNs);
         EntryBatch entries = persist.entries();
+        long sizeBytes = 0;
         for (int i = 0; i < entries.size(); i++) {
-            metrics.recordWrite(Entry.OVERHEAD_BYTES + entries.payload(i).capacity());
+            sizeBytes += Entry.OVERHEAD_BYTES + entries.payload(i).capacity();
             changeIndex = entries.kind(i) == EntryKind.CONFIGURATION ? entries.index(i) : changeIndex;
         }
         if (!entries.isEmpty()) {
+            metrics.recordWrite(sizeBytes);
             metrics.recordAppended(entries.term(entries.size() - 1), entries.index(entries.size() - 1));
         }
         // Term and vote must be durable. The commit index may be lost: it is volatile in figure 2 of the Raft paper.

@@ -63,7 +63,7 @@ public final class WalMetrics {
         appendDuration.observe((clock.nowNs() - startNs) / NS_PER_SECOND);
     }
 
-    void recordWrite(int sizeBytes) {
+    void recordWrite(long sizeBytes) {
         writtenBytes.add(sizeBytes);
     }
 

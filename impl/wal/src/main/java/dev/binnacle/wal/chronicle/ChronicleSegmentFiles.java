@@ -6,11 +6,11 @@ import dev.binnacle.wal.format.RecordCodec;
 import dev.binnacle.wal.format.RecordHeader;
 import dev.binnacle.wal.format.WalStorage;
 import dev.binnacle.wal.log.PreallocatedFile;
+import dev.binnacle.wal.log.RecordBuffer;
 import dev.binnacle.wal.log.SegmentFiles;
 import dev.binnacle.wal.log.SpareFiles.SpareFile;
 import dev.binnacle.wal.log.WalConfig;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -23,23 +23,23 @@ import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueStore;
 import net.openhft.chronicle.wire.DocumentContext;
 import net.openhft.posix.PosixAPI;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores segments in a Chronicle queue: each segment is one cycle with a file of its own, each record one excerpt.
+ * Stores segments in a Chronicle queue: each segment is one cycle with a file of its own, and the records of one force
+ * are one excerpt. They reach their place in the file through {@link RecordBuffer}, and Chronicle then commits the
+ * excerpt around them. A sync mark waits for the next excerpt.
  *
- * <p>Chronicle provides appends through a mapping that allocate nothing. It has no durable acknowledgement, checksum,
- * exclusive lock or truncation, and it treats a gap in a file as its end. This log therefore forces files itself, has
- * checksums in its records, reads files with its own scanner, and lets Chronicle access only files that this process
- * created.
+ * <p>Chronicle has no durable acknowledgement, checksum, exclusive lock or truncation, and it treats a gap in a file as
+ * its end. This log therefore forces files itself, has checksums in its records, reads files with its own scanner, and
+ * lets Chronicle access only files that this process created.
  */
 final class ChronicleSegmentFiles implements SegmentFiles {
-    /** Upper bound for the excerpt header and an index page that Chronicle may write before an excerpt. */
+    /** Upper bound for Chronicle's header and index, and for what it touches after an excerpt. */
     private static final int FRAMING_BYTES_MAX = 32 << 10;
 
-    /** Chronicle takes zeros after an excerpt for the end of the queue. A reused file has none there. */
-    private static final int END_ZEROS_BYTES = 16;
+    /** Chronicle writes the length of an excerpt before it. */
+    private static final int LENGTH_BYTES = Integer.BYTES;
 
     /** How long Chronicle waits for its own lock. It is always free, since the directory is already locked. */
     private static final long LOCK_TIMEOUT_MS = 500;
@@ -50,19 +50,17 @@ final class ChronicleSegmentFiles implements SegmentFiles {
     private final WalStorage storage;
     private final WalConfig config;
     private final SegmentRollCycle cycle = new SegmentRollCycle();
-    private final UnsafeBuffer mappedBuffer = new UnsafeBuffer(0, 0);
-    private final ByteBuffer zeros;
-    private final ByteBuffer firstByteOfRecord = ByteBuffer.allocateDirect(1);
+    private final RecordBuffer records;
+    private final int excerptBytesMax;
     private @Nullable SingleChronicleQueue queue;
     private @Nullable ExcerptAppender appender;
-    private @Nullable PreallocatedFile file;
     private @Nullable SingleChronicleQueueStore store; // Chronicle's view of the same file
     private @Nullable Bytes<?> mapping; // the appender's view of it
     private long headerPosition;
     private long lengthWords;
     private long firstUnsealedSegment = Long.MAX_VALUE;
-    private long lastRecordOffset;
-    private long writtenBytes;
+    private long lastExcerptOffset;
+    private long nextExcerptOffset;
     private long forcedBytes;
 
     static {
@@ -74,10 +72,11 @@ final class ChronicleSegmentFiles implements SegmentFiles {
         PosixAPI.useNoOpPosixApi();
     }
 
-    ChronicleSegmentFiles(WalConfig config, WalStorage storage) {
+    ChronicleSegmentFiles(WalConfig config, WalStorage storage, RecordBuffer records) {
         this.config = config;
         this.storage = storage;
-        this.zeros = ByteBuffer.allocateDirect(config.preallocationBytes());
+        this.records = records;
+        this.excerptBytesMax = RecordCodec.recordBytes(config.payloadBytesMax());
     }
 
     @Override
@@ -119,16 +118,43 @@ final class ChronicleSegmentFiles implements SegmentFiles {
 
     @Override
     public void startSegment(long number, int payloadBytesMax, @Nullable SpareFile spare) throws IOException {
+        if (store != null) {
+            commitExcerpt(); // Chronicle would end the previous cycle on top of its last sync mark
+        }
         cycle.setSegment(number);
         closeFile();
-        file = new PreallocatedFile(storage, precreatedPath(number), spare, zeros);
-        file.clearHead(FRAMING_BYTES_MAX);
-        writtenBytes = 0;
+        records.open(precreatedPath(number), spare);
+        activeFile().clearHead(FRAMING_BYTES_MAX);
         forcedBytes = 0;
         if (queue == null) {
             firstUnsealedSegment = number;
             openQueue();
         }
+        startCycle();
+        records.shareAs(file(number));
+    }
+
+    /** Lets Chronicle take over the file and write its header, and finds the place of the first excerpt. */
+    private void startCycle() throws IOException {
+        activeFile().ensureAllocated(FRAMING_BYTES_MAX);
+        try (DocumentContext document = openExcerpt()) {
+            document.rollbackOnClose();
+            mapping = bytesOf(document);
+            nextExcerptOffset = mapping.writePosition();
+        }
+        long number = cycle.number();
+        if (!storage.exists(file(number)) || storage.exists(precreatedPath(number))) {
+            // Chronicle goes on with a file of its own if one of its calls on the prepared file fails.
+            throw new IOException("Chronicle Queue could not take over " + precreatedPath(number));
+        }
+        if (nextExcerptOffset > FRAMING_BYTES_MAX) {
+            throw changedFraming();
+        }
+        SingleChronicleQueue open = Objects.requireNonNull(queue, "a segment has begun");
+        store = open.storeForCycle(open.cycle(), open.epoch(), false, null);
+        lastExcerptOffset = nextExcerptOffset;
+        records.skipTo(nextExcerptOffset);
+        rememberHeader();
     }
 
     /** Returns the path from which Chronicle takes a prepared file for a new cycle, by renaming it. */
@@ -159,101 +185,82 @@ final class ChronicleSegmentFiles implements SegmentFiles {
         return number >= firstUnsealedSegment && number <= cycle.number();
     }
 
-    /**
-     * Writes the first byte of the last record again, with a system call. A thread that waits for the file system in a
-     * store to the mapping cannot reach a safepoint, so the next garbage collection would stop the whole member.
-     */
-    @Override
-    public void awaitWritable() throws IOException {
-        if (writtenBytes > 0) {
-            activeFile().write(firstByteOfRecord.clear(), lastRecordOffset);
-        }
-    }
-
     @Override
     public void write(RecordHeader header, DirectBuffer payload) throws IOException {
-        int recordBytes = RecordCodec.recordBytes(payload.capacity());
-        activeFile().ensureAllocated(writtenBytes + FRAMING_BYTES_MAX + recordBytes);
-        requireUnchangedHeader();
-        try (DocumentContext document =
-                Objects.requireNonNull(appender, "a segment has begun").writingDocument()) {
-            try {
-                Bytes<?> bytes = Objects.requireNonNull(document.wire(), "an open context has a wire")
-                        .bytes();
-                mapping = bytes;
-                lastRecordOffset = bytes.writePosition();
-                if (lastRecordOffset < writtenBytes || lastRecordOffset > writtenBytes + FRAMING_BYTES_MAX) {
-                    throw changedFraming();
-                }
-                firstByteOfRecord.put(0, header.bytes[0]);
-                copyRecord(bytes, header, payload, recordBytes);
-                checkFileNames();
-                writtenBytes = bytes.writePosition();
-            } catch (IOException | RuntimeException | Error e) {
-                document.rollbackOnClose(); // otherwise closing commits the incomplete record
-                throw e;
-            }
+        if (uncommittedBytes() + RecordCodec.recordBytes(payload.capacity()) > excerptBytesMax) {
+            commitExcerpt();
         }
+        records.write(header, payload);
+    }
+
+    private long uncommittedBytes() {
+        return records.writtenBytes() - nextExcerptOffset;
+    }
+
+    /**
+     * The system call comes before the stores to the mapping. A thread that waits for a frozen file system in a store
+     * cannot reach a safepoint, so the next garbage collection would stop the whole member.
+     */
+    private void commitExcerpt() throws IOException {
+        records.flush();
+        requireUnchangedHeader();
+        activeFile().ensureAllocated(records.writtenBytes() + FRAMING_BYTES_MAX);
+        try (DocumentContext document = openExcerpt()) {
+            Bytes<?> bytes = bytesOf(document);
+            if (bytes.writePosition() != nextExcerptOffset) {
+                document.rollbackOnClose();
+                throw changedFraming();
+            }
+            bytes.writeSkip(uncommittedBytes());
+        }
+        lastExcerptOffset = nextExcerptOffset;
+        nextExcerptOffset = records.writtenBytes() + LENGTH_BYTES;
+        records.skipTo(nextExcerptOffset);
         rememberHeader();
     }
 
+    private DocumentContext openExcerpt() {
+        return Objects.requireNonNull(appender, "a segment has begun").writingDocument();
+    }
+
+    private static Bytes<?> bytesOf(DocumentContext document) {
+        return Objects.requireNonNull(document.wire(), "an open context has a wire")
+                .bytes();
+    }
+
     /**
-     * Chronicle finds the place of the next record from the header of the file and from the lengths around the last
-     * record, which have no checksum. With a flipped bit there it would overwrite records, or map terabytes.
+     * Chronicle finds the place of the next excerpt from the header of the file and from the lengths around the last
+     * excerpt, which have no checksum. With a flipped bit there it would overwrite records, or map terabytes.
      */
     private void requireUnchangedHeader() {
-        if (store != null && (store.writePosition() != headerPosition || readLengthWords() != lengthWords)) {
+        if (readHeaderPosition() != headerPosition || readLengthWords() != lengthWords) {
             throw changedFraming();
         }
     }
 
-    /** Chronicle's length of the last record, and the word after that record. */
+    private void rememberHeader() {
+        headerPosition = readHeaderPosition();
+        lengthWords = readLengthWords();
+    }
+
+    private long readHeaderPosition() {
+        return Objects.requireNonNull(store, "a segment has begun").writePosition();
+    }
+
+    /** Chronicle's length of the last excerpt, and the word for that of the next one. */
     private long readLengthWords() {
-        Bytes<?> bytes = Objects.requireNonNull(mapping, "the segment has a record");
-        long before = bytes.readVolatileInt(lastRecordOffset - Integer.BYTES);
-        return (before << Integer.SIZE) | Integer.toUnsignedLong(bytes.readVolatileInt(writtenBytes));
+        Bytes<?> bytes = Objects.requireNonNull(mapping, "a segment has begun");
+        long last = bytes.readVolatileInt(lastExcerptOffset - LENGTH_BYTES);
+        return (last << Integer.SIZE) | Integer.toUnsignedLong(bytes.readVolatileInt(nextExcerptOffset - LENGTH_BYTES));
     }
 
     private LogDamagedException changedFraming() {
         return new LogDamagedException(file(cycle.number()), "has a header that was changed while the log was open");
     }
 
-    private void rememberHeader() {
-        if (store == null) {
-            SingleChronicleQueue open = Objects.requireNonNull(queue, "a segment has begun");
-            store = open.storeForCycle(open.cycle(), open.epoch(), false, null);
-        }
-        headerPosition = store.writePosition();
-        lengthWords = readLengthWords();
-    }
-
-    /** Checks that Chronicle writes to the file that this class forces, and that it has the expected name. */
-    private void checkFileNames() throws IOException {
-        long number = cycle.number();
-        if (writtenBytes == 0 && (!storage.exists(file(number)) || storage.exists(precreatedPath(number)))) {
-            // Chronicle goes on with a file of its own if one of its calls on the prepared file fails.
-            throw new IOException("Chronicle Queue could not take over " + precreatedPath(number));
-        }
-    }
-
-    private void copyRecord(Bytes<?> bytes, RecordHeader header, DirectBuffer payload, int recordBytes) {
-        int changedBytes = recordBytes + END_ZEROS_BYTES;
-        Invariant.check(
-                bytes.writeRemaining() >= changedBytes,
-                "a record of %d bytes fits into the %d mapped",
-                recordBytes,
-                bytes.writeRemaining());
-        mappedBuffer.wrap(bytes.addressForWrite(bytes.writePosition()), changedBytes);
-        mappedBuffer.putBytes(0, header.bytes);
-        mappedBuffer.putBytes(RecordCodec.HEADER_BYTES, payload, 0, payload.capacity());
-        int end = RecordCodec.HEADER_BYTES + payload.capacity();
-        mappedBuffer.setMemory(end, changedBytes - end, (byte) 0);
-        bytes.writeSkip(recordBytes);
-    }
-
     @Override
-    public void flush() {
-        // Records written to the mapping are already in the page cache.
+    public void flush() throws IOException {
+        records.flush();
     }
 
     /**
@@ -262,13 +269,15 @@ final class ChronicleSegmentFiles implements SegmentFiles {
      */
     @Override
     public void force() throws IOException {
-        activeFile().forceRange(forcedBytes, writtenBytes);
-        forcedBytes = writtenBytes;
+        long endOffset = records.writtenBytes();
+        commitExcerpt();
+        activeFile().forceRange(forcedBytes, endOffset);
+        forcedBytes = endOffset;
     }
 
     @Override
     public long writtenBytes() {
-        return writtenBytes;
+        return records.writtenBytes();
     }
 
     @Override
@@ -300,7 +309,7 @@ final class ChronicleSegmentFiles implements SegmentFiles {
 
     @Override
     public PreallocatedFile activeFile() {
-        return Objects.requireNonNull(file, "a segment has begun");
+        return records.file();
     }
 
     private void closeFile() throws IOException {
@@ -308,9 +317,6 @@ final class ChronicleSegmentFiles implements SegmentFiles {
             store.close();
             store = null;
         }
-        if (file != null) {
-            file.close();
-            file = null;
-        }
+        records.close();
     }
 }

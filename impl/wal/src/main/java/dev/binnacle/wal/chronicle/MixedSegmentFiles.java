@@ -4,6 +4,7 @@ import dev.binnacle.wal.format.RecordHeader;
 import dev.binnacle.wal.format.WalStorage;
 import dev.binnacle.wal.log.PlainSegmentFiles;
 import dev.binnacle.wal.log.PreallocatedFile;
+import dev.binnacle.wal.log.RecordBuffer;
 import dev.binnacle.wal.log.SegmentFiles;
 import dev.binnacle.wal.log.SpareFiles.SpareFile;
 import dev.binnacle.wal.log.WalConfig;
@@ -29,8 +30,9 @@ final class MixedSegmentFiles implements SegmentFiles {
     private SegmentFiles active;
 
     MixedSegmentFiles(WalConfig config, WalStorage storage) {
-        this.chronicle = new ChronicleSegmentFiles(config, storage);
-        this.plain = new PlainSegmentFiles(config, storage);
+        RecordBuffer records = new RecordBuffer(config, storage);
+        this.chronicle = new ChronicleSegmentFiles(config, storage, records);
+        this.plain = new PlainSegmentFiles(config, records);
         this.storage = storage;
         this.directory = config.directory();
         this.active = chronicle;
@@ -69,11 +71,6 @@ final class MixedSegmentFiles implements SegmentFiles {
             plainSegments.add(number);
         }
         active.startSegment(number, payloadBytesMax, spare);
-    }
-
-    @Override
-    public void awaitWritable() throws IOException {
-        active.awaitWritable();
     }
 
     @Override

@@ -1,38 +1,31 @@
 package dev.binnacle.wal.log;
 
-import dev.binnacle.raft.Invariant;
-import dev.binnacle.wal.format.RecordCodec;
 import dev.binnacle.wal.format.RecordHeader;
 import dev.binnacle.wal.format.WalStorage;
 import dev.binnacle.wal.log.SpareFiles.SpareFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Stores segments in plain files: the records from the first byte on, then unused space. Writes are buffered. */
+/** Stores segments in plain files: the records from the first byte on, then unused space. */
 public final class PlainSegmentFiles implements SegmentFiles {
     private static final Pattern NAME = Pattern.compile("([0-9]{10})\\.wal");
-    private static final int BUFFER_BYTES_MAX = 256 << 10;
 
-    private final WalStorage storage;
     private final WalConfig config;
-    private final ByteBuffer writeBuffer;
-    private final ByteBuffer zeros;
-    private @Nullable PreallocatedFile file;
-    private long flushedBytes;
+    private final RecordBuffer records;
 
     public PlainSegmentFiles(WalConfig config, WalStorage storage) {
+        this(config, new RecordBuffer(config, storage));
+    }
+
+    public PlainSegmentFiles(WalConfig config, RecordBuffer records) {
         this.config = config;
-        this.storage = storage;
-        this.writeBuffer = ByteBuffer.allocateDirect(Math.min(BUFFER_BYTES_MAX, config.blockBytes()));
-        this.zeros = ByteBuffer.allocateDirect(config.preallocationBytes());
+        this.records = records;
     }
 
     @Override
@@ -62,32 +55,17 @@ public final class PlainSegmentFiles implements SegmentFiles {
 
     @Override
     public void startSegment(long number, int payloadBytesMax, @Nullable SpareFile spare) throws IOException {
-        close();
-        file = new PreallocatedFile(storage, file(number), spare, zeros);
-        flushedBytes = 0;
+        records.open(file(number), spare);
     }
 
     @Override
     public void write(RecordHeader header, DirectBuffer payload) throws IOException {
-        int recordBytes = RecordCodec.recordBytes(payload.capacity());
-        if (writeBuffer.remaining() < recordBytes) {
-            flush();
-        }
-        if (recordBytes <= writeBuffer.capacity()) {
-            copyRecord(header, payload, writeBuffer);
-        } else { // rare enough to allocate memory
-            ByteBuffer record = ByteBuffer.allocate(recordBytes);
-            copyRecord(header, payload, record);
-            flush(record.flip());
-        }
+        records.write(header, payload);
     }
 
-    private static void copyRecord(RecordHeader header, DirectBuffer payload, ByteBuffer target) {
-        int end = target.position() + RecordCodec.recordBytes(payload.capacity());
-        payload.getBytes(0, target.put(header.bytes), payload.capacity());
-        while (target.position() < end) {
-            target.put((byte) 0);
-        }
+    @Override
+    public void flush() throws IOException {
+        records.flush();
     }
 
     @Override
@@ -98,7 +76,7 @@ public final class PlainSegmentFiles implements SegmentFiles {
 
     @Override
     public long writtenBytes() {
-        return flushedBytes + writeBuffer.position();
+        return records.writtenBytes();
     }
 
     @Override
@@ -108,30 +86,11 @@ public final class PlainSegmentFiles implements SegmentFiles {
 
     @Override
     public void close() throws IOException {
-        writeBuffer.clear();
-        if (file != null) {
-            file.close();
-            file = null;
-        }
+        records.close();
     }
 
     @Override
     public PreallocatedFile activeFile() {
-        Invariant.check(file != null, "a segment has begun");
-        return Objects.requireNonNull(file);
-    }
-
-    @Override
-    public void flush() throws IOException {
-        writeBuffer.flip();
-        flush(writeBuffer);
-        writeBuffer.clear();
-    }
-
-    private void flush(ByteBuffer source) throws IOException {
-        int bytes = source.remaining();
-        activeFile().ensureAllocated(flushedBytes + bytes);
-        activeFile().write(source, flushedBytes);
-        flushedBytes += bytes;
+        return records.file();
     }
 }

@@ -1,5 +1,6 @@
 package dev.binnacle.wal.log;
 
+import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.WalStorage;
 import dev.binnacle.wal.log.SpareFiles.SpareFile;
 import java.io.Closeable;
@@ -13,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * zeros fails with an ordinary exception, whereas a store to an unallocated mapped page would raise SIGBUS. A force is
  * also cheaper when it adds no blocks to the file.
  *
- * <p>A reused file has its blocks already. It gets zeros only where its pages have left the cache: a store to such a
- * page would wait for the disk to read it, and would delay the garbage collector meanwhile.
+ * <p>A reused file has its blocks already. It gets zeros only where its pages have left the cache: a write to a part
+ * of such a page would wait for the disk to read it.
  */
 public final class PreallocatedFile implements Closeable {
     /**
@@ -25,10 +26,10 @@ public final class PreallocatedFile implements Closeable {
     private static final int WRITE_BYTES = 16 << 10;
 
     private final WalStorage storage;
-    private final Path path;
     private final WalStorage.StorageFile file;
     private final ByteBuffer zeros;
     private final ByteBuffer lastByte = ByteBuffer.allocateDirect(1);
+    private Path path;
     private long allocatedBytes;
     private long reusedBytes;
     private boolean needsWholeForce = true;
@@ -93,7 +94,17 @@ public final class PreallocatedFile implements Closeable {
         return allocatedBytes;
     }
 
-    /** Whether something else has cut off the file. A store through a mapping could then end the process (SIGBUS). */
+    void onRenamed(Path newPath) {
+        path = newPath;
+    }
+
+    /** A write would hide that the file was cut off, and a store through a mapping could end the process (SIGBUS). */
+    void requireWhole() throws IOException {
+        if (isTruncated()) {
+            throw new LogDamagedException(path, "was cut off while the log was open");
+        }
+    }
+
     boolean isTruncated() throws IOException {
         for (int look = 0; look < 2; look++) {
             if (hasBytes(allocatedBytes)) {

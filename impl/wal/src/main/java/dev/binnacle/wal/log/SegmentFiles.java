@@ -33,10 +33,7 @@ public interface SegmentFiles {
      */
     void startSegment(long number, int payloadBytesMax, @Nullable SpareFile spare) throws IOException;
 
-    /** Called before a batch of writes. If the file system has stopped, this waits where it stops no other thread. */
-    default void awaitWritable() throws IOException {}
-
-    /** Appends a record to the newest segment: the encoded header and the payload. */
+    /** Appends a record to the newest segment: the encoded header and the payload. It may stay in a buffer. */
     void write(RecordHeader header, DirectBuffer payload) throws IOException;
 
     /** Passes all written records to the operating system, so that they survive a crash of this process. */

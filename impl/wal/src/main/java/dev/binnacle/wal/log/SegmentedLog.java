@@ -127,7 +127,6 @@ final class SegmentedLog implements WriteAheadLog {
         checkAppend(hardState, entries);
         recovered = null;
         try {
-            prepareToWrite();
             startSegmentIfNeeded(entries);
             if (hardState != null) {
                 write(withCommitIndexBefore(entries, hardState));
@@ -256,17 +255,6 @@ final class SegmentedLog implements WriteAheadLog {
         appendedBytes += RecordCodec.recordBytes(payload.capacity());
     }
 
-    private void prepareToWrite() throws IOException {
-        requireWholeFile();
-        segments.awaitWritable();
-    }
-
-    private void requireWholeFile() throws IOException {
-        if (segments.activeFile().isTruncated()) {
-            throw new LogDamagedException(segments.file(activeSegment), "was cut off while the log was open");
-        }
-    }
-
     @Override
     public void flush() {
         checkUsable();
@@ -292,14 +280,12 @@ final class SegmentedLog implements WriteAheadLog {
     }
 
     private void forceActive() throws IOException {
-        requireWholeFile();
         segments.force();
         writtenBytes = appendedBytes;
         isForced = true;
         state.syncedThrough = state.lastSequence;
         verifier.onDurable(state.lastSequence);
         confirmGrowth();
-        prepareToWrite();
         header.kind = RecordKind.SYNC_MARK;
         header.entryKind = 0;
         header.index = state.lastIndex;
@@ -328,6 +314,7 @@ final class SegmentedLog implements WriteAheadLog {
 
     private void rollSegment(boolean replacesAll, int payloadBytesMax) throws IOException {
         Invariant.check(isForced, "all records are durable before the next segment starts");
+        segments.activeFile().requireWhole();
         closedSegments.addLast(new ClosedSegment(
                 activeSegment,
                 activeFirstSequence,
@@ -371,7 +358,6 @@ final class SegmentedLog implements WriteAheadLog {
                 snapshot.index());
         recovered = null;
         runOrFail(() -> {
-            prepareToWrite();
             header.kind = RecordKind.SNAPSHOT_MARK;
             header.entryKind = 0;
             header.index = snapshot.index();
@@ -396,7 +382,6 @@ final class SegmentedLog implements WriteAheadLog {
                 state.snapshot.index());
         recovered = null;
         runOrFail(() -> {
-            prepareToWrite();
             if (!isForced) {
                 forceActive(); // the directory entries of segments become durable in order
             }

@@ -8,6 +8,7 @@ import com.sun.management.ThreadMXBean;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.wal.format.RecordCodec;
+import dev.binnacle.wal.format.RecordKind;
 import dev.binnacle.wal.log.EntryBatch;
 import dev.binnacle.wal.log.WalConfig;
 import dev.binnacle.wal.log.WriteAheadLog;
@@ -53,15 +54,45 @@ class ChronicleQueueTest {
     }
 
     @Test
-    void a_segment_is_a_cycle_that_chronicle_itself_can_read() throws IOException {
+    void a_segment_is_a_cycle_in_which_chronicle_itself_finds_one_excerpt_for_each_force() throws IOException {
         WalConfig config = singleSegmentConfig(temp);
         LogFixture.write(LogImplementation.CHRONICLE, config, 20);
 
-        List<Long> ours = LogFixture.recordPositions(LogImplementation.CHRONICLE.file(config, 1)).stream()
-                .map(position -> (long) RecordCodec.recordBytes(position.bytes() - RecordCodec.HEADER_BYTES))
-                .toList();
+        List<Long> batches = new ArrayList<>();
+        long bytes = 0;
+        for (var record : LogFixture.recordPositions(LogImplementation.CHRONICLE.file(config, 1))) {
+            if (record.kind() == RecordKind.SYNC_MARK) {
+                batches.add(bytes);
+                bytes = 0;
+            }
+            bytes += RecordCodec.recordBytes(record.bytes() - RecordCodec.HEADER_BYTES);
+        }
 
-        assertThat(excerptBytes(config)).isEqualTo(ours);
+        assertThat(excerptBytes(config)).hasSize(21).isEqualTo(batches);
+    }
+
+    @Test
+    void chronicle_reads_every_forced_record_of_batches_that_exceed_its_blocks_and_of_several_segments()
+            throws IOException {
+        WalConfig config = singleSegmentConfig(temp);
+        try (WriteAheadLog log = ChronicleLog.open(config)) {
+            for (long first = 1; first < 40_000; first += 10_000) {
+                log.append(null, entries(first, first + 9_999));
+                log.force();
+            }
+        }
+
+        long bytes = -RecordCodec.HEADER_BYTES; // the last sync mark is in no excerpt
+        for (long segment = 1; segment <= 2; segment++) {
+            var records = LogFixture.recordPositions(LogImplementation.CHRONICLE.file(config, segment));
+            assertThat(records.getLast().kind()).isEqualTo(RecordKind.SYNC_MARK);
+            for (var record : records) {
+                bytes += RecordCodec.recordBytes(record.bytes() - RecordCodec.HEADER_BYTES);
+            }
+        }
+        assertThat(excerptBytes(config).stream().mapToLong(Long::longValue).sum())
+                .isEqualTo(bytes);
+        assertThat(LogFixture.indices(LogImplementation.CHRONICLE, config)).hasSize(40_000);
     }
 
     @Test

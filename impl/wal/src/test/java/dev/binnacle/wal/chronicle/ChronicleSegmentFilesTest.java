@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The system calls that accompany the stores to Chronicle's mapping. */
+/** The system calls that accompany Chronicle's excerpts. */
 class ChronicleSegmentFilesTest {
     private static final int FRAMING_BYTES = 32 << 10;
 
@@ -46,21 +46,22 @@ class ChronicleSegmentFilesTest {
     }
 
     @Test
-    void a_batch_touches_the_last_record_first_and_its_force_covers_what_is_new() throws IOException {
+    void a_batch_is_one_write_and_its_force_covers_what_is_new() throws IOException {
         try (WriteAheadLog log = open(LogFixture.singleSegmentConfig(temp))) {
             log.append(null, LogFixture.entries(1, 1));
             log.force();
             calls.clear();
 
-            log.append(null, LogFixture.entries(2, 2));
+            log.append(null, LogFixture.entries(2, 5));
+            log.append(null, LogFixture.entries(6, 9));
             log.force();
 
             assertThat(calls)
                     .containsExactly(
-                            "touch " + positionOf(RecordKind.SYNC_MARK, 1).offset(),
+                            "write " + positionOf(RecordKind.ENTRY, 2).offset(),
                             "force " + endOf(positionOf(RecordKind.ENTRY, 1)) + ".."
-                                    + endOf(positionOf(RecordKind.ENTRY, 2)),
-                            "touch " + positionOf(RecordKind.ENTRY, 2).offset());
+                                    + endOf(positionOf(RecordKind.ENTRY, 9)),
+                            "write " + positionOf(RecordKind.SYNC_MARK, 9).offset());
         }
     }
 
@@ -81,9 +82,10 @@ class ChronicleSegmentFilesTest {
     }
 
     @Test
-    void the_file_is_allocated_beyond_each_record_for_what_chronicle_may_add() throws IOException {
+    void the_file_is_allocated_beyond_each_excerpt_for_what_chronicle_may_add() throws IOException {
         try (WriteAheadLog log = open(LogFixture.singleSegmentConfig(temp))) {
             log.append(null, List.of(new Entry(1, 1, EntryKind.COMMAND, new byte[10_000])));
+            log.force();
 
             assertThat(allocatedBytes - endOf(positionOf(RecordKind.ENTRY, 1)))
                     .isBetween(FRAMING_BYTES - 16L, FRAMING_BYTES + 2048L);
@@ -99,8 +101,8 @@ class ChronicleSegmentFilesTest {
             return new StorageFile() {
                 @Override
                 public void write(ByteBuffer source, long position) throws IOException {
-                    if (source.remaining() == 1) {
-                        calls.add("touch " + position);
+                    if (source.get(source.position()) != 0) { // a record, and not the zeros that allocate
+                        calls.add("write " + position);
                     }
                     allocatedBytes = Math.max(allocatedBytes, position + source.remaining());
                     file.write(source, position);

@@ -15,6 +15,7 @@ import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -116,37 +117,38 @@ class OpenLogDamageTest {
         int reportedCount = 0;
         for (int offset = 0; offset < CHRONICLE_HEADER_BYTES; offset += 3) {
             WalConfig config = singleSegmentConfig(temp.resolve("log" + offset));
-            long acknowledged = 2;
             try (WriteAheadLog log = LogImplementation.CHRONICLE.open(config)) {
-                write(log, 1, acknowledged);
+                write(log, 1, 2);
                 LogFixture.flipBit(LogImplementation.CHRONICLE.file(config, 1), offset, offset % 8);
                 write(log, 3, 200);
-                acknowledged = 200;
             } catch (LogDamagedException e) {
                 reportedCount++;
             }
 
-            assertThat(LogFixture.indices(LogImplementation.CHRONICLE, config)).hasSize((int) acknowledged);
+            // The records are in their place before Chronicle is asked.
+            assertThat(LogFixture.indices(LogImplementation.CHRONICLE, config)).hasSize(200);
         }
         assertThat(reportedCount).isPositive();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void a_flipped_bit_in_a_length_beside_the_last_record_refuses_the_next_write(boolean isBefore) throws IOException {
+    void a_flipped_bit_in_a_length_beside_the_last_excerpt_refuses_the_next_write(boolean isBefore) throws IOException {
         WalConfig config = singleSegmentConfig(temp);
         for (int bit = 0; bit < Integer.SIZE; bit++) {
             long index = bit + 1L;
             try (WriteAheadLog log = LogImplementation.CHRONICLE.open(config)) {
                 write(log, index, index);
                 Path file = LogImplementation.CHRONICLE.file(config, index);
-                RecordPosition last = LogFixture.recordPosition(file, RecordKind.SYNC_MARK, index);
-                long word = last.offset() + (isBefore ? -Integer.BYTES : last.bytes());
+                List<RecordPosition> marks = recordPositions(file).stream()
+                        .filter(record -> record.kind() == RecordKind.SYNC_MARK)
+                        .toList();
+                long word = marks.get(isBefore ? 0 : 1).offset() - Integer.BYTES; // each begins an excerpt
                 LogFixture.flipBit(file, word + bit / Byte.SIZE, bit % Byte.SIZE);
 
                 assertThatThrownBy(() -> write(log, index + 1, index + 1)).isInstanceOf(LogDamagedException.class);
             }
         }
-        assertThat(LogFixture.indices(LogImplementation.CHRONICLE, config)).hasSize(Integer.SIZE);
+        assertThat(LogFixture.indices(LogImplementation.CHRONICLE, config)).hasSize(Integer.SIZE + 1);
     }
 }

@@ -127,11 +127,11 @@ class SegmentReuseTest {
     void a_reused_file_needs_few_zeros(LogImplementation implementation) {
         FaultyStorage storage = new FaultyStorage().skipForces();
         int count = 100;
-        long recordBytes = implementation == LogImplementation.PLAIN ? count * PAYLOAD_BYTES : 0;
+        long recordBytes = (long) count * PAYLOAD_BYTES;
         try (WriteAheadLog log = implementation.open(config(temp), storage)) {
             writeMany(log, WARM_UP_COUNT);
 
-            storage.fillUpAfter(recordBytes + count * PAYLOAD_BYTES / 2); // counts the bytes of all system calls
+            storage.fillUpAfter(recordBytes + recordBytes / 2); // counts the bytes of all system calls
             writeMany(log, count);
         }
         assertHasForcedEntries(implementation, temp);

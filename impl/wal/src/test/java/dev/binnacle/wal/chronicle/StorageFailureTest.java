@@ -77,15 +77,17 @@ class StorageFailureTest {
 
     /** A file system that refuses a write here is one that would hold it up if it were frozen. */
     @Test
-    void an_append_meets_the_file_system_in_a_system_call_before_it_stores_to_the_mapping() {
+    void a_force_meets_the_file_system_in_a_system_call_before_it_stores_to_the_mapping() throws IOException {
         WalConfig config = singleSegmentConfig(temp);
+        Path file = LogImplementation.CHRONICLE.file(config, 1);
         try (WriteAheadLog log = ChronicleLog.open(config, storage)) {
+            byte[] before = Files.readAllBytes(file);
             storage.fillUpAfter(0);
+            log.append(null, entries(1, 1));
 
-            assertThatThrownBy(() -> log.append(null, entries(1, 1))).isInstanceOf(WalException.class);
+            assertThatThrownBy(log::force).isInstanceOf(WalException.class);
+            assertThat(file).hasBinaryContent(before);
         }
-
-        assertThat(indices(LogImplementation.CHRONICLE, config)).isEmpty();
     }
 
     /** A store through a memory mapping would end the process there. */

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.binnacle.raft.Entry;
+import dev.binnacle.raft.EntryKind;
 import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.WalException;
 import dev.binnacle.wal.format.WalException.Reason;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -121,14 +124,18 @@ class SegmentedLogFailureTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"append", "force", "snapshot", "reset"})
+    @ValueSource(strings = {"append", "flush", "force", "snapshot", "reset"})
     void no_call_changes_a_segment_that_has_lost_its_last_byte(String call) {
         storage.files.put(MemoryStorage.segment(2), new byte[2047]);
         storage.changes.clear();
 
         assertThatThrownBy(() -> {
                     switch (call) {
-                        case "append" -> log.append(null, entries(2, 2));
+                        case "append" ->
+                            log.append(
+                                    null,
+                                    List.of(new Entry(2, 1, EntryKind.COMMAND, new byte[WalConfig.BLOCK_BYTES_MIN])));
+                        case "flush" -> log.flush();
                         case "force" -> log.force();
                         case "snapshot" -> log.recordSnapshot(snapshotAt(1), 0);
                         default -> log.resetTo(snapshotAt(9));

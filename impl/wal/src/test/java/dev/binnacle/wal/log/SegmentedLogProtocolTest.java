@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the log owes to {@link SegmentFiles} that store through a mapping and limit the size of a record. */
+/** What the log owes to {@link SegmentFiles} that limit the size of a record. */
 class SegmentedLogProtocolTest {
     private static final WalConfig CONFIG = MemoryStorage.config(1 << 20);
 
@@ -32,21 +32,19 @@ class SegmentedLogProtocolTest {
     }
 
     @Test
-    void every_batch_of_writes_first_waits_for_the_file_system() {
+    void a_sync_mark_follows_each_force() {
         log.append(null, entries(1, 2));
         log.force();
         log.recordSnapshot(snapshotAt(1), 0);
 
-        assertThat(String.join(" ", calls))
-                .isEqualTo("await ENTRY ENTRY force await SYNC_MARK await SNAPSHOT_MARK force await SYNC_MARK");
+        assertThat(String.join(" ", calls)).isEqualTo("ENTRY ENTRY force SYNC_MARK SNAPSHOT_MARK force SYNC_MARK");
     }
 
     @Test
-    void a_reset_waits_too_and_reports_the_deleted_segments() {
+    void a_reset_reports_the_deleted_segments() {
         log.resetTo(snapshotAt(9));
 
-        assertThat(calls)
-                .containsExactly("await", "start 2 for 0", "SEGMENT_START", "force", "await", "SYNC_MARK", "deleted 1");
+        assertThat(calls).containsExactly("start 2 for 0", "SEGMENT_START", "force", "SYNC_MARK", "deleted 1");
     }
 
     @ParameterizedTest
@@ -60,7 +58,6 @@ class SegmentedLogProtocolTest {
         log.append(null, List.of(new Entry(2, 1, EntryKind.COMMAND, new byte[101]), SegmentWriter.entry(3, 1)));
 
         assertThat(calls)
-                .filteredOn(call -> !call.equals("await"))
                 .containsExactly("ENTRY", "force", "SYNC_MARK", "start 2 for 101", "SEGMENT_START", "ENTRY", "ENTRY");
     }
 
@@ -90,11 +87,6 @@ class SegmentedLogProtocolTest {
                 throws IOException {
             calls.add("start " + number + " for " + payloadBytesMax);
             plain.startSegment(number, payloadBytesMax, spare);
-        }
-
-        @Override
-        public void awaitWritable() {
-            calls.add("await");
         }
 
         @Override
