@@ -13,4 +13,7 @@ public interface Clock {
 
     /** Milliseconds since 1970. This time may jump. */
     long wallTimeMs();
+
+    /** Lets other threads that wait for this thread's core run first. Returns at once if there are none. */
+    default void giveWay() {}
 }

@@ -30,4 +30,10 @@ public final class SystemClock implements Clock {
     public long wallTimeMs() {
         return System.currentTimeMillis();
     }
+
+    @Override
+    @SuppressWarnings("ThreadPriorityCheck") // only the size of batches depends on it
+    public void giveWay() {
+        Thread.yield();
+    }
 }

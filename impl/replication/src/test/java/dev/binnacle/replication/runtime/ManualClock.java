@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 public final class ManualClock implements Clock {
     private final TreeMap<Long, List<Runnable>> tasks = new TreeMap<>();
     private long nowNs;
+    private Runnable otherThread = () -> {};
 
     public ManualClock() {
         this(0);
@@ -41,6 +42,16 @@ public final class ManualClock implements Clock {
 
     public void advanceMs(long durationMs) {
         advance(Duration.ofMillis(durationMs));
+    }
+
+    /** The task stands for another thread, which runs whenever one gives way. */
+    public void whenGivingWay(Runnable task) {
+        otherThread = task;
+    }
+
+    @Override
+    public void giveWay() {
+        otherThread.run();
     }
 
     /** Runs what is due now. */

@@ -36,6 +36,7 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
     private final Clock clock;
     private final long tickNs;
     private long nextTickNs;
+    private boolean hasNewProposal;
 
     public ConsensusAgent(
             ReplicaContext<?> node, Consensus raft, PendingProposals<?> pendingProposals, SnapshotWorker snapshots) {
@@ -82,9 +83,23 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
     @Override
     public int doWork() {
         int workCount = tickIfDue(clock.nowNs()) + core.reportProgress();
-        workCount += inbox.drain(this, DRAIN_COUNT_MAX);
+        workCount += drainInbox();
         requests.flush(core);
         return workCount;
+    }
+
+    /**
+     * The first proposal of a burst wakes this thread, which often takes the core of the proposer. That proposal would
+     * then cost messages and syncs of its own, and the others would wait for them.
+     */
+    private int drainInbox() {
+        hasNewProposal = false;
+        int itemCount = inbox.drain(this, DRAIN_COUNT_MAX);
+        if (hasNewProposal && itemCount < DRAIN_COUNT_MAX) {
+            clock.giveWay();
+            itemCount += inbox.drain(this, DRAIN_COUNT_MAX - itemCount);
+        }
+        return itemCount;
     }
 
     /** Ticks missed in a pause are not repeated: many at once would look like a leader that sends nothing. */
@@ -121,6 +136,7 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
 
     @Override
     public void onProposal(byte[] payload) {
+        hasNewProposal = true;
         requests.proposals().add(payload);
     }
 

@@ -86,6 +86,33 @@ class ConsensusAgentTest {
     }
 
     @Test
+    void a_proposer_that_the_agent_has_interrupted_adds_to_the_same_batch() {
+        member.elect(1);
+        node.clock.whenGivingWay(() -> member.client.proposeOnce(new byte[] {2, 2}));
+
+        member.client.proposeOnce(new byte[] {2, 1});
+        node.clock.settle();
+
+        assertThat(core.inputsOf(Input.Proposed.class))
+                .extracting(batch -> batch.payloads().size())
+                .containsExactly(2);
+    }
+
+    @Test
+    void the_agent_keeps_its_core_for_anything_but_a_new_proposal() {
+        List<String> turns = new ArrayList<>();
+        member.elect(1);
+        member.client.proposeOnce(new byte[] {2, 1});
+        node.clock.settle();
+        node.clock.whenGivingWay(() -> turns.add("another thread"));
+
+        member.client.withCurrentStatus(() -> turns.add("status"));
+        node.clock.advanceMs(200);
+
+        assertThat(turns).containsExactly("status");
+    }
+
+    @Test
     void the_core_learns_once_what_is_durable_and_what_is_applied() {
         List<Entry> entries = List.of(AgentWithFakeCore.fourthEntry(1));
         node.clock.advanceMs(50);
