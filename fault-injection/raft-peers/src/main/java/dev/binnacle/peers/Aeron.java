@@ -221,6 +221,7 @@ public final class Aeron implements Contender {
     @Override
     public List<String> command(int member, Path directory) {
         List<String> command = new ArrayList<>(LibraryMember.command(Aeron.class, member, directory));
+        command.add(1, "-Dagrona.disable.bounds.checks=true");
         command.add(tuning.name());
         return command;
     }
