@@ -169,7 +169,7 @@ public final class WalAgent implements Agent {
         if (needsSync && isSynced) {
             log.force();
             metrics.recordSync(syncStartNs);
-        } else if (needsSync) {
+        } else if (persistedId != appendedId) {
             log.flush(); // what is acknowledged must still survive the end of this process
         }
         needsSync = false;

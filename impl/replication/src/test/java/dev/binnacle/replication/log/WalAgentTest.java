@@ -96,7 +96,16 @@ class WalAgentTest {
         persist(new HardState(2, 3, 1));
         wal.doWork();
 
-        assertThat(log.calls).containsExactly("append", "flush", "append");
+        assertThat(log.calls).containsExactly("append", "flush", "append", "flush");
+    }
+
+    @Test
+    void a_commit_index_that_needs_no_sync_still_reaches_the_operating_system() {
+        syncs(new HardState(2, 3, 6));
+
+        syncs(new HardState(2, 3, 7));
+
+        assertThat(log.calls).containsExactly("append", "flush");
     }
 
     @Test
