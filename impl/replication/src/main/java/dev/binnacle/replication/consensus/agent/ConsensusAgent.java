@@ -26,6 +26,9 @@ import java.util.function.Consumer;
 public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
     private static final int DRAIN_COUNT_MAX = 2048;
 
+    /** After this many batches in a row with only one proposal, no burst is expected any more. */
+    private static final int LONE_PROPOSAL_COUNT_MAX = 4;
+
     private final CoreDriver core;
     private final RequestQueues requests;
     private final ConsensusInbox inbox;
@@ -36,7 +39,8 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
     private final Clock clock;
     private final long tickNs;
     private long nextTickNs;
-    private boolean hasNewProposal;
+    private int newProposalCount;
+    private int burstCredit;
 
     public ConsensusAgent(
             ReplicaContext<?> node, Consensus raft, PendingProposals<?> pendingProposals, SnapshotWorker snapshots) {
@@ -90,15 +94,20 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
 
     /**
      * The first proposal of a burst wakes this thread, which often takes the core of the proposer. That proposal would
-     * then cost messages and syncs of its own, and the others would wait for them.
+     * then cost messages and syncs of its own, and the others would wait for them. Beside busy programs, giving way can
+     * take milliseconds, so it happens only while proposals come in bursts.
      */
     private int drainInbox() {
-        hasNewProposal = false;
+        newProposalCount = 0;
         int itemCount = inbox.drain(this, DRAIN_COUNT_MAX);
-        if (hasNewProposal && itemCount < DRAIN_COUNT_MAX) {
+        if (newProposalCount == 0) {
+            return itemCount;
+        }
+        if (burstCredit > 0 && itemCount < DRAIN_COUNT_MAX) {
             clock.giveWay();
             itemCount += inbox.drain(this, DRAIN_COUNT_MAX - itemCount);
         }
+        burstCredit = newProposalCount > 1 ? LONE_PROPOSAL_COUNT_MAX : Math.max(0, burstCredit - 1);
         return itemCount;
     }
 
@@ -136,7 +145,7 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
 
     @Override
     public void onProposal(byte[] payload) {
-        hasNewProposal = true;
+        newProposalCount++;
         requests.proposals().add(payload);
     }
 

@@ -85,31 +85,39 @@ class ConsensusAgentTest {
         assertThat(member.agent.doWork()).isZero();
     }
 
-    @Test
-    void a_proposer_that_the_agent_has_interrupted_adds_to_the_same_batch() {
-        member.elect(1);
-        node.clock.whenGivingWay(() -> member.client.proposeOnce(new byte[] {2, 2}));
-
-        member.client.proposeOnce(new byte[] {2, 1});
+    private void propose(int count) {
+        for (int i = 0; i < count; i++) {
+            member.client.proposeOnce(new byte[] {2, 1});
+        }
         node.clock.settle();
-
-        assertThat(core.inputsOf(Input.Proposed.class))
-                .extracting(batch -> batch.payloads().size())
-                .containsExactly(2);
     }
 
     @Test
-    void the_agent_keeps_its_core_for_anything_but_a_new_proposal() {
-        List<String> turns = new ArrayList<>();
+    void after_a_burst_a_proposer_that_the_agent_has_interrupted_adds_to_the_same_batch() {
         member.elect(1);
-        member.client.proposeOnce(new byte[] {2, 1});
-        node.clock.settle();
-        node.clock.whenGivingWay(() -> turns.add("another thread"));
+        node.clock.whenGivingWay(() -> member.client.proposeOnce(new byte[] {2, 2}));
 
-        member.client.withCurrentStatus(() -> turns.add("status"));
-        node.clock.advanceMs(200);
+        propose(3);
+        propose(1);
 
-        assertThat(turns).containsExactly("status");
+        assertThat(core.inputsOf(Input.Proposed.class))
+                .extracting(batch -> batch.payloads().size())
+                .containsExactly(3, 2);
+    }
+
+    @Test
+    void the_agent_gives_way_only_for_the_first_four_lone_proposals_after_a_burst() {
+        List<Integer> turns = new ArrayList<>();
+        member.elect(1);
+        node.clock.whenGivingWay(
+                () -> turns.add(core.inputsOf(Input.Proposed.class).size()));
+
+        for (int count : new int[] {1, 1, 2, 1, 1, 1, 1, 1, 1}) {
+            propose(count);
+            node.clock.advanceMs(50);
+        }
+
+        assertThat(turns).containsExactly(3, 4, 5, 6);
     }
 
     @Test
