@@ -76,7 +76,7 @@ public final class EtcdServer implements AutoCloseable {
         RpcMetrics metrics =
                 new RpcMetrics(registry, monitoring.measuresStreams(), monitoring.slowCallMin(), member::waitsDuring);
         Listeners listeners = new Listeners(
-                config, metrics.byteCountingTracer(), () -> member.view().heapBytes());
+                config, metrics.byteCounters(), () -> member.view().heapBytes());
         ServiceEnvironment environment = ServiceEnvironment.ofSystem(listeners.scheduler(), listeners.memory());
         EtcdServices services = new EtcdServices(config, authentication, member, registry, metrics, environment);
         EtcdServer server = new EtcdServer(listeners, services);

@@ -23,7 +23,6 @@ import dev.binnacle.etcd.monitoring.MonitoringEndpoints;
 import dev.binnacle.etcd.parts.LargeResponses;
 import dev.binnacle.etcd.rpc.Authenticator;
 import dev.binnacle.etcd.rpc.CallPreconditions;
-import dev.binnacle.etcd.rpc.EventLoops;
 import dev.binnacle.etcd.rpc.LeaderMonitor;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MethodFactory;
@@ -56,7 +55,7 @@ public final class EtcdServices implements AutoCloseable {
     private final PrometheusRegistry registry;
     private final ServiceEnvironment environment;
     private final StreamingCallRegistry streamingCalls = new StreamingCallRegistry();
-    private final EventLoops eventLoops;
+
     private final EndpointMetrics endpointMetrics;
     private final ReadExecutor readExecutor;
     private final PasswordHasher passwordHasher;
@@ -75,7 +74,7 @@ public final class EtcdServices implements AutoCloseable {
         this.member = member;
         this.registry = registry;
         this.environment = environment;
-        this.eventLoops = new EventLoops(environment.clockNs());
+
         this.endpointMetrics = new EndpointMetrics(registry);
         this.readExecutor = new ReadExecutor(environment);
         this.passwordHasher = new PasswordHasher(authentication.bcryptCost(), environment);
@@ -93,7 +92,6 @@ public final class EtcdServices implements AutoCloseable {
                         leaderMonitor),
                 metrics,
                 streamingCalls,
-                eventLoops,
                 config.limits().messageBytesMax(),
                 environment.memory().of(Share.RESPONSES));
         this.passwordLogin = new PasswordLogin(context, authentication.tokenProvider(), passwordHasher);
@@ -118,8 +116,8 @@ public final class EtcdServices implements AutoCloseable {
             ServerConfig.ServerLimits limits, ServiceContext context, MethodFactory methods) {
         RangeStreamHandler rangeStreamHandler =
                 new RangeStreamHandler(context, readExecutor, methods.responseMemory(), limits.requestBytesMax());
-        LargeResponses largeResponses = new LargeResponses(
-                readExecutor::of, environment, eventLoops, member.view().partSizeBytes());
+        LargeResponses largeResponses =
+                new LargeResponses(readExecutor::of, environment, member.view().partSizeBytes());
         KeyQueue keyQueue = new KeyQueue(context, readExecutor, environment);
 
         WatchResponseMapper watchResponses =
@@ -150,7 +148,7 @@ public final class EtcdServices implements AutoCloseable {
                 new AuthService(context, passwordHasher).definition(methods, new AuthQueries(context), passwordLogin));
     }
 
-    /** Their calls need the attributes that {@link dev.binnacle.etcd.http.SharedPortNegotiator} names. */
+    /** Their calls must be {@link dev.binnacle.etcd.grpc.TransportCall}s. */
     public List<ServerServiceDefinition> definitions() {
         return definitions;
     }

@@ -1,92 +1,89 @@
 package dev.binnacle.etcd;
 
 import dev.binnacle.etcd.ServerConfig.KeepAliveConfig;
-import dev.binnacle.etcd.api.KVGrpc;
-import dev.binnacle.etcd.api.LeaseGrpc;
-import dev.binnacle.etcd.direct.DirectMethods;
+import dev.binnacle.etcd.connection.EventLoopTurns;
+import dev.binnacle.etcd.connection.SocketQueue;
+import dev.binnacle.etcd.grpc.GrpcServices;
 import dev.binnacle.etcd.http.HttpService;
 import dev.binnacle.etcd.http.LimitedHttpService;
-import dev.binnacle.etcd.http.SharedPortNegotiator;
-import dev.binnacle.etcd.http.SharedPortNegotiator.PortProtocols;
+import dev.binnacle.etcd.http.Port;
+import dev.binnacle.etcd.http2.Pings;
 import dev.binnacle.etcd.memory.MemoryAccount;
-import dev.binnacle.etcd.rpc.GzipResponses;
-import dev.binnacle.etcd.rpc.LazyGzip;
-import dev.binnacle.etcd.rpc.ReceivedMessage;
 import dev.binnacle.tls.ConnectionLimiter;
-import io.grpc.Metadata;
-import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
-import io.grpc.ServerStreamTracer;
-import io.grpc.netty.InternalNettyServerCredentials;
-import io.grpc.netty.NettyServerBuilder;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.ReflectiveChannelFactory;
-import io.netty.channel.ServerChannel;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.channel.group.ChannelGroup;
+import io.netty.channel.group.ChannelGroupFuture;
+import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.channel.unix.UnixChannelOption;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.ImmediateEventExecutor;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import jdk.net.ExtendedSocketOptions;
 
-/** The listening sockets and their threads: one gRPC server per address, all on the same event loops. */
+/** The listening sockets and their threads: all addresses share the same event loops. */
 final class Listeners {
     private static final int EVENT_LOOPS_MAX = 4;
     private static final int FORCED_CLOSE_SECONDS_MAX = 1;
-    /**
-     * Bounds the memory that one message can take. {@link ReceivedMessage.SizeLimitedMarshaller} enforces etcd's
-     * smaller limit with etcd's error.
-     */
-    private static final int BUFFERED_MESSAGE_FACTOR_MAX = 8;
+    /** JSON takes more bytes than the message, whose own limit applies after the conversion. */
+    private static final int BODY_FACTOR_MAX = 8;
 
-    /** The default of Go's gRPC library, which etcd uses. */
-    private static final int METADATA_BYTES_MAX = 16 << 20;
+    /** What etcd's gRPC library allows a client that has no open call. */
+    private static final Duration IDLE_PING_INTERVAL_MIN = Duration.ofHours(2);
 
     // TCP keep-alives as etcd sends them. Without them, firewalls forget the connection of a quiet watch.
     private static final int KEEP_ALIVE_IDLE_SECONDS = 30;
     private static final int KEEP_ALIVE_INTERVAL_SECONDS = 15;
     private static final int KEEP_ALIVE_PROBES_MAX = 9;
 
-    private static final Set<String> FREQUENT_METHODS = Set.of(
-            KVGrpc.getRangeMethod().getFullMethodName(),
-            KVGrpc.getPutMethod().getFullMethodName(),
-            KVGrpc.getDeleteRangeMethod().getFullMethodName(),
-            KVGrpc.getTxnMethod().getFullMethodName(),
-            LeaseGrpc.getLeaseGrantMethod().getFullMethodName());
-
     private final ServerConfig config;
-    private final ServerStreamTracer.Factory byteCounter;
+    private final GrpcServices.ByteCounters byteCounters;
     private final MemoryAccount memory;
     private final ConnectionLimiter clientLimiter = ConnectionLimiter.forClients();
     private final EventLoopGroup acceptors;
     private final EventLoopGroup eventLoops;
-    private final List<Server> clientServers = new ArrayList<>();
-    private final List<Server> clientHttpServers = new ArrayList<>();
-    private final List<Server> metricsServers = new ArrayList<>();
+    private final Map<EventExecutor, EventLoopTurns> turns = new HashMap<>();
+    private final List<Channel> clientSockets = new ArrayList<>();
+    private final List<Channel> clientHttpSockets = new ArrayList<>();
+    private final List<Channel> metricsSockets = new ArrayList<>();
 
-    Listeners(ServerConfig config, ServerStreamTracer.Factory byteCounter, LongSupplier indexBytes) {
+    /** Once it is closed, it also closes each connection that was accepted before and is added later. */
+    private final ChannelGroup connections = new DefaultChannelGroup(ImmediateEventExecutor.INSTANCE, true);
+
+    Listeners(ServerConfig config, GrpcServices.ByteCounters byteCounters, LongSupplier indexBytes) {
         this.config = config;
-        this.byteCounter = byteCounter;
+        this.byteCounters = byteCounters;
 
         IoHandlerFactory io = Epoll.isAvailable() ? EpollIoHandler.newFactory() : NioIoHandler.newFactory();
         int threads = Math.min(Runtime.getRuntime().availableProcessors(), EVENT_LOOPS_MAX);
         acceptors = new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("etcd-accept", true), io);
         eventLoops = new MultiThreadIoEventLoopGroup(threads, new DefaultThreadFactory("etcd-io", true), io);
+        eventLoops.forEach(loop -> turns.put(loop, new EventLoopTurns(loop, System::nanoTime)));
         memory = new MemoryAccount(config.limits().heapBytes(), indexBytes, acceptors, System::nanoTime);
     }
 
@@ -111,176 +108,122 @@ final class Listeners {
             throws IOException {
         ServerConfig.ListenUrls addresses = config.addresses();
 
-        ConnectionLimiter metricsLimiter = ConnectionLimiter.forMetrics();
-        PortProtocols clientProtocols =
-                addresses.clientHttpUrls().isEmpty() ? PortProtocols.GRPC_AND_HTTP : PortProtocols.GRPC;
+        GrpcServices grpc = new GrpcServices(services, byteCounters, acceptsCalls);
+        GrpcServices none = new GrpcServices(List.of(), byteCounters, () -> true);
+        Port.Protocols ofClients =
+                addresses.clientHttpUrls().isEmpty() ? Port.Protocols.GRPC_AND_HTTP : Port.Protocols.GRPC;
         for (ListenAddress address : ListenAddress.of(addresses.clientUrls(), config.tls())) {
-            clientServers.add(listen(
-                    address,
-                    services,
-                    negotiator(address, services, clientProtocols, clientHttp, acceptsCalls),
-                    clientProtocols == PortProtocols.GRPC || address.tls() == null,
-                    clientLimiter));
+            clientSockets.add(listen(address, port(address, ofClients, clientHttp, grpc), clientLimiter));
         }
         for (ListenAddress address : ListenAddress.of(addresses.clientHttpUrls(), config.tls())) {
-            clientHttpServers.add(listen(
-                    address,
-                    List.of(),
-                    negotiator(address, List.of(), PortProtocols.HTTP, clientHttp, () -> true),
-                    false,
-                    clientLimiter));
+            clientHttpSockets.add(listen(address, port(address, Port.Protocols.HTTP, clientHttp, none), clientLimiter));
         }
+        ConnectionLimiter metricsLimiter = ConnectionLimiter.forMetrics();
         for (ListenAddress address : ListenAddress.of(addresses.metricsUrls(), config.tls())) {
-            metricsServers.add(listen(
-                    address,
-                    List.of(),
-                    negotiator(address, List.of(), PortProtocols.HTTP, metricsHttp, () -> true),
-                    false,
-                    metricsLimiter));
+            metricsSockets.add(listen(address, port(address, Port.Protocols.HTTP, metricsHttp, none), metricsLimiter));
         }
     }
 
-    private SharedPortNegotiator negotiator(
-            ListenAddress address,
-            List<ServerServiceDefinition> services,
-            PortProtocols protocols,
-            HttpService http,
-            BooleanSupplier acceptsCalls) {
-        DirectMethods direct = DirectMethods.of(
-                services.stream()
-                        .flatMap(service -> service.getMethods().stream())
-                        .filter(method -> FREQUENT_METHODS.contains(
-                                method.getMethodDescriptor().getFullMethodName())),
-                byteCounter.newServerStreamTracer("", new Metadata()));
-        return new SharedPortNegotiator(
+    /** etcd serves a port that has both TLS and HTTP with Go's HTTP server, which has no rules for pings. */
+    private Port port(ListenAddress address, Port.Protocols protocols, HttpService http, GrpcServices grpc) {
+        boolean hasPingRules = protocols == Port.Protocols.GRPC
+                || (protocols == Port.Protocols.GRPC_AND_HTTP && address.tls() == null);
+        long bodyBytesMax = (long) BODY_FACTOR_MAX * config.limits().messageBytesMax();
+        return new Port(
                 protocols,
                 address.tls(),
-                new LimitedHttpService(http, bufferedMessageBytesMax(), memory),
-                direct,
-                acceptsCalls);
+                new LimitedHttpService(http, (int) Math.min(bodyBytesMax, Integer.MAX_VALUE), memory),
+                grpc,
+                config.limits().streamsPerConnectionMax(),
+                hasPingRules ? pingRules(config.keepAlive()) : Pings.Rules.NONE);
     }
 
-    /**
-     * @param hasPingRules whether the flags {@code --grpc-keepalive-*} apply. etcd serves a port that has both TLS and
-     *     HTTP with Go's HTTP server, which answers every ping and sends none
-     */
-    private Server listen(
-            ListenAddress address,
-            List<ServerServiceDefinition> services,
-            SharedPortNegotiator negotiator,
-            boolean hasPingRules,
-            ConnectionLimiter limiter)
-            throws IOException {
-        NettyServerBuilder builder = NettyServerBuilder.forAddress(
-                        address.socketAddress(), InternalNettyServerCredentials.create(negotiator))
-                .directExecutor()
-                .bossEventLoopGroup(acceptors)
-                .workerEventLoopGroup(eventLoops)
-                .channelFactory(() -> {
-                    ServerChannel socket = new ReflectiveChannelFactory<>(address.channelType()).newChannel();
-                    socket.pipeline().addFirst(limiter);
-                    return socket;
-                })
-                .maxInboundMessageSize(bufferedMessageBytesMax())
-                .maxInboundMetadataSize(METADATA_BYTES_MAX)
-                .decompressorRegistry(LazyGzip.registry())
-                .compressorRegistry(GzipResponses.registry())
-                .intercept(new GzipResponses())
-                .maxConcurrentCallsPerConnection(config.limits().streamsPerConnectionMax())
-                // gRPC's timeout would also close HTTP/1.1 connections; HttpVersionDetector has its own timeout.
-                .handshakeTimeout(Long.MAX_VALUE, TimeUnit.MILLISECONDS)
-                .addStreamTracerFactory(byteCounter);
-        setPingRules(builder, hasPingRules);
+    private static Pings.Rules pingRules(KeepAliveConfig flags) {
+        return new Pings.Rules(
+                flags.clientIntervalMin().toNanos(),
+                IDLE_PING_INTERVAL_MIN.toNanos(),
+                flags.interval().toNanos(),
+                flags.timeout().toNanos());
+    }
+
+    private Channel listen(ListenAddress address, Port port, ConnectionLimiter limiter) throws IOException {
+        ServerBootstrap server = new ServerBootstrap()
+                .group(acceptors, eventLoops)
+                .channel(address.channelType())
+                .handler(limiter)
+                .childHandler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel connection) {
+                        port.serve(connection, Objects.requireNonNull(turns.get(connection.eventLoop())));
+                        connections.add(connection);
+                    }
+                });
         if (!address.isUnixSocket()) {
-            sendTcpKeepAlives(builder);
+            sendTcpKeepAlives(server);
         }
         if (config.addresses().sharesPorts() && Epoll.isAvailable() && !address.isUnixSocket()) {
-            builder.withOption(UnixChannelOption.SO_REUSEPORT, true);
+            server.option(UnixChannelOption.SO_REUSEPORT, true);
         }
-        services.forEach(builder::addService);
-        try {
-            return builder.build().start();
-        } catch (IOException e) {
-            Throwable reason = e.getCause() == null ? e : e.getCause();
+        ChannelFuture bound = server.bind(address.socketAddress()).awaitUninterruptibly();
+        if (!bound.isSuccess()) {
             throw new IOException(
-                    "cannot listen on " + address.url() + ": " + reason.getMessage()
+                    "cannot listen on " + address.url() + ": " + bound.cause().getMessage()
                             + "; stop the process that uses the address or choose another address",
-                    e);
+                    bound.cause());
         }
+        return bound.channel();
     }
 
-    private void setPingRules(NettyServerBuilder builder, boolean hasPingRules) {
-        KeepAliveConfig keepAlive = config.keepAlive();
-        builder.permitKeepAliveWithoutCalls(!hasPingRules)
-                .permitKeepAliveTime(
-                        hasPingRules ? keepAlive.clientIntervalMin().toNanos() : 0, TimeUnit.NANOSECONDS)
-                .keepAliveTime(hasPingRules ? keepAlive.interval().toNanos() : Long.MAX_VALUE, TimeUnit.NANOSECONDS)
-                .keepAliveTimeout(keepAlive.timeout().toNanos(), TimeUnit.NANOSECONDS);
-    }
-
-    /** gRPC turns them on, but leaves the kernel's two hours before the first one. */
-    private static void sendTcpKeepAlives(NettyServerBuilder builder) {
+    private static void sendTcpKeepAlives(ServerBootstrap server) {
         boolean isEpoll = Epoll.isAvailable();
-        builder.withChildOption(
+        server.childOption(ChannelOption.SO_KEEPALIVE, true)
+                .childOption(
                         isEpoll
                                 ? EpollChannelOption.TCP_KEEPIDLE
                                 : NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE),
                         KEEP_ALIVE_IDLE_SECONDS)
-                .withChildOption(
+                .childOption(
                         isEpoll
                                 ? EpollChannelOption.TCP_KEEPINTVL
                                 : NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL),
                         KEEP_ALIVE_INTERVAL_SECONDS)
-                .withChildOption(
+                .childOption(
                         isEpoll
                                 ? EpollChannelOption.TCP_KEEPCNT
                                 : NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT),
                         KEEP_ALIVE_PROBES_MAX);
     }
 
-    private int bufferedMessageBytesMax() {
-        long bytes = (long) BUFFERED_MESSAGE_FACTOR_MAX * config.limits().messageBytesMax();
-        return (int) Math.min(bytes, Integer.MAX_VALUE);
-    }
-
     List<InetSocketAddress> clientAddresses() {
-        return addresses(clientServers);
+        return addresses(clientSockets);
     }
 
     List<InetSocketAddress> clientHttpAddresses() {
-        return addresses(clientHttpServers);
+        return addresses(clientHttpSockets);
     }
 
     List<InetSocketAddress> metricsAddresses() {
-        return addresses(metricsServers);
+        return addresses(metricsSockets);
     }
 
-    private static List<InetSocketAddress> addresses(List<Server> servers) {
-        return servers.stream()
-                .flatMap(server -> server.getListenSockets().stream())
+    private static List<InetSocketAddress> addresses(List<Channel> sockets) {
+        return sockets.stream()
+                .map(Channel::localAddress)
                 .filter(InetSocketAddress.class::isInstance) // unix sockets have no address of this type
                 .map(InetSocketAddress.class::cast)
                 .toList();
     }
 
     void stop(Duration gracePeriod) {
-        List<Server> servers = new ArrayList<>(clientServers);
-        servers.addAll(clientHttpServers);
-        servers.addAll(metricsServers);
-        servers.forEach(Server::shutdown);
-        long deadlineNs = System.nanoTime() + gracePeriod.toNanos();
-        try {
-            for (Server server : servers) {
-                if (!server.awaitTermination(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-                    server.shutdownNow();
-                }
-            }
-            for (Server server : servers) {
-                server.awaitTermination(FORCED_CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
-            }
-        } catch (InterruptedException e) {
-            servers.forEach(Server::shutdownNow);
-            Thread.currentThread().interrupt();
+        Stream.of(clientSockets, clientHttpSockets, metricsSockets)
+                .flatMap(List::stream)
+                .filter(Channel::isOpen)
+                .forEach(socket -> socket.close().awaitUninterruptibly(FORCED_CLOSE_SECONDS_MAX, TimeUnit.SECONDS));
+        ChannelGroupFuture closed = connections.close();
+        if (!closed.awaitUninterruptibly(gracePeriod.toNanos(), TimeUnit.NANOSECONDS)) {
+            connections.forEach(
+                    connection -> connection.eventLoop().execute(() -> SocketQueue.closeNow(connection.flush())));
+            closed.awaitUninterruptibly(FORCED_CLOSE_SECONDS_MAX, TimeUnit.SECONDS);
         }
         shutDown(acceptors);
         shutDown(eventLoops);

@@ -23,7 +23,7 @@ public final class WaitingServer implements AutoCloseable {
     /** @param reason one line without quotation marks; any thread */
     public static WaitingServer start(ServerConfig config, Supplier<String> reason, PrometheusRegistry registry)
             throws IOException {
-        Listeners listeners = new Listeners(config, new RpcMetrics(registry).byteCountingTracer(), () -> 0);
+        Listeners listeners = new Listeners(config, new RpcMetrics(registry).byteCounters(), () -> 0);
         HttpService endpoints = new StartingGateway(
                 (request, exchange) -> exchange.respond(responseTo(request.path(), reason.get(), registry)));
         try {

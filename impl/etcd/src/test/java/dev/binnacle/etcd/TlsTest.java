@@ -34,6 +34,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -54,6 +55,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A port with TLS that requires client certificates. */
 class TlsTest {
@@ -127,6 +130,47 @@ class TlsTest {
                         .isOne();
             }
         }
+    }
+
+    /**
+     * Sends the requests and {@code close_notify}, and returns all that arrives until the server closes the TCP
+     * connection. The JDK's client of TLS 1.2 would read nothing after its alert, so it gets one that it has not sent.
+     */
+    private String sendAndEnd(String version, String requests) throws Exception {
+        try (Socket tcp = new Socket(address().getAddress(), address().getPort()) {
+            @Override
+            public void shutdownOutput() {
+                // Only TLS is to end.
+            }
+        }) {
+            tcp.setSoTimeout(60_000);
+            SSLSocket tls = (SSLSocket) jdkContext().getSocketFactory().createSocket(tcp, "127.0.0.1", 0, true);
+            tls.setEnabledProtocols(new String[] {version});
+            tls.getOutputStream().write(requests.getBytes(StandardCharsets.ISO_8859_1));
+            if (version.equals("TLSv1.2")) {
+                tcp.getOutputStream().write(new byte[] {21, 3, 3, 0, 2, 1, 0});
+            } else {
+                tls.shutdownOutput();
+            }
+            return new String(tls.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    void a_client_that_ends_its_side_of_tls_gets_its_responses_and_then_the_end(String version) throws Exception {
+        String responses = sendAndEnd(version, "GET /health HTTP/1.1\r\nHost: a\r\n\r\n".repeat(50));
+
+        assertThat(responses.split("HTTP/1.1 200 OK", -1)).hasSize(51);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+    void http2_ends_with_the_input_of_tls(String version) throws Exception {
+        String settings = "\0\0\0\4\0\0\0\0\0";
+
+        assertThat(sendAndEnd(version, "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n" + settings))
+                .isNotEmpty();
     }
 
     @Test

@@ -1,19 +1,19 @@
 package dev.binnacle.etcd.gateway;
 
 import com.google.protobuf.Message;
-import dev.binnacle.etcd.direct.PartWriter;
+import dev.binnacle.etcd.grpc.CallOrigin;
+import dev.binnacle.etcd.grpc.PartWriter;
+import dev.binnacle.etcd.grpc.ReceivedMessage;
+import dev.binnacle.etcd.grpc.TransportCall;
 import dev.binnacle.etcd.http.HttpExchange;
-import dev.binnacle.etcd.http.SharedPortNegotiator;
 import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.store.StoreError;
-import io.grpc.Attributes;
-import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.netty.handler.codec.http2.Http2Error;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketAddress;
@@ -25,15 +25,15 @@ import org.slf4j.LoggerFactory;
  * A gRPC call whose client uses HTTP and JSON. The handler of the method sees no difference to a call over gRPC's
  * transport, so all its checks and limits apply. Owned by the event loop of the connection.
  */
-final class JsonCall<Q, R> extends ServerCall<Q, R> implements HttpExchange.ExchangeListener, PartWriter.Source {
+final class JsonCall<Q, R> extends TransportCall<Q, R> implements HttpExchange.ExchangeListener {
     private static final Logger LOG = LoggerFactory.getLogger(JsonCall.class);
 
-    private final ServerMethodDefinition<Q, R> method;
+    private final ServerMethodDefinition<ReceivedMessage<Q>, R> method;
     private final HttpExchange exchange;
     private final JsonRequestReader<?> requestReader;
     private final JsonResponseWriter responseWriter;
-    private final @Nullable SocketAddress remote;
-    private Listener<Q> handler = new Listener<>() {};
+    private final CallOrigin origin;
+    private Listener<ReceivedMessage<Q>> handler = new Listener<>() {};
     private int requestedCount;
     private boolean isDelivering = true; // until the handler is set
     private boolean hasEnded;
@@ -41,12 +41,12 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> implements HttpExchange.Exch
     private boolean isClosed;
 
     JsonCall(
-            ServerMethodDefinition<Q, R> method,
+            ServerMethodDefinition<ReceivedMessage<Q>, R> method,
             JsonRequestReader<?> requestReader,
             HttpExchange exchange,
             JsonResponseWriter responseWriter,
             @Nullable SocketAddress remote) {
-        this.remote = remote;
+        this.origin = exchange.originOfCall(remote);
         this.method = method;
         this.requestReader = requestReader;
         this.exchange = exchange;
@@ -170,20 +170,18 @@ final class JsonCall<Q, R> extends ServerCall<Q, R> implements HttpExchange.Exch
         return isCancelled;
     }
 
-    /** Has no common name: as in etcd, the gateway ignores client certificates. */
     @Override
-    public Attributes getAttributes() {
-        return Attributes.newBuilder()
-                .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, remote)
-                .set(SharedPortNegotiator.EVENT_LOOP, exchange.eventLoop())
-                .set(SharedPortNegotiator.CONNECTION, exchange.clientConnection())
-                .set(SharedPortNegotiator.IS_JSON, true)
-                .set(SharedPortNegotiator.CALL_RESET, error -> exchange::reset)
-                .build();
+    public CallOrigin origin() {
+        return origin;
     }
 
     @Override
-    public MethodDescriptor<Q, R> getMethodDescriptor() {
+    public void reset(Http2Error error) {
+        exchange.reset();
+    }
+
+    @Override
+    public MethodDescriptor<ReceivedMessage<Q>, R> getMethodDescriptor() {
         return method.getMethodDescriptor();
     }
 }

@@ -6,6 +6,8 @@ import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.KeyValue;
 import dev.binnacle.etcd.api.RangeResponse;
 import dev.binnacle.etcd.api.ResponseHeader;
+import dev.binnacle.etcd.grpc.CallMetadata;
+import dev.binnacle.etcd.grpc.TransportCall;
 import dev.binnacle.etcd.http.HttpExchange;
 import dev.binnacle.etcd.http.HttpRequest;
 import dev.binnacle.etcd.http.HttpResponse;
@@ -16,6 +18,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import io.netty.util.AsciiString;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** Serves {@code POST /v3/...} with the handlers of the gRPC methods. Passes other requests to another service. */
 public final class JsonGateway implements HttpService {
@@ -34,16 +38,16 @@ public final class JsonGateway implements HttpService {
     private static final HttpResponse COMMON_NAME_IGNORED = HttpResponse.text(
             400, "CommonName of client sending a request against gateway will be ignored and not used as expected\n");
 
-    private static final Metadata.Key<String> AUTHORIZATION_KEY = key("authorization");
     /** Browser scripts cannot set headers on a websocket, so they send their token as a second subprotocol. */
     private static final String TOKEN_PROTOCOL = "Bearer,";
 
     /** The gateway of etcd forwards a header with this prefix without it. */
     private static final String METADATA_PREFIX = "grpc-metadata-";
 
-    /** The metadata that any method reads. */
-    private static final List<Metadata.Key<String>> FORWARDED_KEYS =
-            List.of(AUTHORIZATION_KEY, key("token"), key("hasleader"), key("client-api-version"));
+    private static final List<AsciiString> FORWARDED = Stream.of(
+                    "authorization", "token", "hasleader", "client-api-version")
+            .map(AsciiString::of)
+            .toList();
 
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
     private final Executor executor;
@@ -86,10 +90,6 @@ public final class JsonGateway implements HttpService {
         }
     }
 
-    private static Metadata.Key<String> key(String name) {
-        return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
-    }
-
     @Override
     public void serve(HttpRequest request, HttpExchange exchange) {
         String path = request.path().startsWith(V3BETA_PREFIX)
@@ -128,7 +128,7 @@ public final class JsonGateway implements HttpService {
         } else {
             JsonRequestReader<?> requestReader = new JsonRequestReader<>(method, request.body(), isWebSocket);
             new JsonCall<>(
-                            definition,
+                            TransportCall.typed(definition),
                             requestReader,
                             exchange,
                             responseWriter,
@@ -140,22 +140,22 @@ public final class JsonGateway implements HttpService {
     private static Metadata metadata(HttpRequest request, boolean isWebSocket) {
         Metadata metadata = new Metadata();
         if (isWebSocket) {
-            TokenCookie.of(request).ifPresent(token -> metadata.put(AUTHORIZATION_KEY, token));
+            TokenCookie.of(request).ifPresent(token -> metadata.put(CallMetadata.AUTHORIZATION, token));
         }
-        for (Metadata.Key<String> key : FORWARDED_KEYS) {
-            String value = request.headers().get(METADATA_PREFIX + key.name());
+        for (AsciiString name : FORWARDED) {
+            String value = request.headers().get(METADATA_PREFIX + name);
             if (!value.isEmpty()) {
-                metadata.put(key, value);
+                CallMetadata.add(metadata, name, value);
             }
         }
-        String authorization = request.headers().get(AUTHORIZATION_KEY.name());
+        String authorization = request.headers().get(CallMetadata.AUTHORIZATION.name());
         if (!authorization.isEmpty()) {
-            metadata.put(AUTHORIZATION_KEY, authorization); // the last value counts
+            metadata.put(CallMetadata.AUTHORIZATION, authorization); // the last value counts
         }
         String protocols = request.headers().get("sec-websocket-protocol");
         if (protocols.startsWith(TOKEN_PROTOCOL)) {
             metadata.put(
-                    AUTHORIZATION_KEY,
+                    CallMetadata.AUTHORIZATION,
                     protocols.substring(TOKEN_PROTOCOL.length()).trim());
         }
         return metadata;

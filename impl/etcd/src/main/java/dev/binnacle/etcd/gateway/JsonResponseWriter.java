@@ -3,7 +3,7 @@ package dev.binnacle.etcd.gateway;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.MessageOrBuilder;
-import dev.binnacle.etcd.direct.PartWriter;
+import dev.binnacle.etcd.grpc.PartWriter;
 import dev.binnacle.etcd.http.HttpExchange;
 import dev.binnacle.etcd.http.HttpResponse;
 import dev.binnacle.etcd.parts.JsonEncoding;

@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.http;
 
+import dev.binnacle.etcd.connection.ClientConnections;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Reservation;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,5 +1,7 @@
 package dev.binnacle.etcd.http;
 
+import dev.binnacle.etcd.connection.ClientConnections;
+import dev.binnacle.etcd.connection.InputGate;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelDuplexHandler;
@@ -9,7 +11,6 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.codec.DecoderResult;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpUtil;
 import io.netty.util.ReferenceCountUtil;
 import java.util.ArrayDeque;
@@ -113,7 +114,8 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
             afterResponse.run();
             serveNext(context);
         });
-        current = new HttpExchange(context.executor(), ClientConnections.of(context.channel()), responseWriter);
+        current = new HttpExchange(
+                context.executor(), input.outputTurn(), ClientConnections.of(context.channel()), responseWriter);
         if (pending.refusal() != null) {
             current.respond(pending.refusal());
         } else {
@@ -139,10 +141,7 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
         context.fireChannelInactive();
     }
 
-    /**
-     * gRPC closes all connections of a stopping server. The connection stays open until the current response is
-     * complete.
-     */
+    /** A stopping member keeps the connection open until the current response is complete. */
     @Override
     public void close(ChannelHandlerContext context, ChannelPromise promise) {
         Runnable closeConnection =
@@ -152,16 +151,6 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
         } else {
             waiting.clear();
             afterResponse = closeConnection;
-        }
-    }
-
-    /** gRPC sends a message of its own to force the connection to close. */
-    @Override
-    public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
-        if (message instanceof HttpObject) {
-            context.write(message, promise);
-        } else {
-            context.close(promise);
         }
     }
 

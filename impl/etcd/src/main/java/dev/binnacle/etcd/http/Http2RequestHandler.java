@@ -1,11 +1,13 @@
 package dev.binnacle.etcd.http;
 
+import dev.binnacle.etcd.connection.ClientConnections;
+import dev.binnacle.etcd.grpc.GrpcHeaders;
+import dev.binnacle.etcd.http2.Http2Server;
+import dev.binnacle.etcd.http2.StreamOutput;
 import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.memory.Share;
-import io.grpc.netty.GrpcHttp2ConnectionHandler;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2Exception;
@@ -19,16 +21,17 @@ import io.netty.util.collection.IntObjectMap;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the streams of gRPC's HTTP/2 connection that are not gRPC calls as plain HTTP. */
+/** Serves the streams of an HTTP/2 connection that are not gRPC calls as plain HTTP. */
 final class Http2RequestHandler extends Http2FrameListenerDecorator {
-    private static final AsciiString GRPC = AsciiString.of("application/grpc");
 
     /** A request that is not yet received completely. */
     private record PartialHttpRequest(Http2Headers headers, ByteArrayOutputStream body, Reservation memory) {}
 
-    private final GrpcHttp2ConnectionHandler connection;
+    private final Http2Server connection;
+    private final Executor outputTurn;
     private final LimitedHttpService httpService;
     private final HttpClientIdentity client;
     private final boolean handlesAllStreams;
@@ -36,16 +39,17 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
     private final IntObjectMap<HttpExchange> exchanges = new IntObjectHashMap<>();
 
     Http2RequestHandler(
-            GrpcHttp2ConnectionHandler connection,
+            Http2Server connection,
             Http2FrameListener grpcListener,
-            LimitedHttpService httpService,
+            Port port,
             HttpClientIdentity client,
-            boolean handlesAllStreams) {
+            Executor outputTurn) {
         super(grpcListener);
         this.connection = connection;
-        this.httpService = httpService;
+        this.httpService = port.http();
+        this.outputTurn = outputTurn;
         this.client = client;
-        this.handlesAllStreams = handlesAllStreams;
+        this.handlesAllStreams = port.protocols() == Port.Protocols.HTTP;
         connection.connection().addListener(new Http2ConnectionAdapter() {
             @Override
             public void onStreamClosed(Http2Stream stream) {
@@ -78,19 +82,11 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
         }
     }
 
-    @Override
-    public void onHeadersRead(
-            ChannelHandlerContext context, int streamId, Http2Headers headers, int padding, boolean endOfStream)
-            throws Http2Exception {
-        if (!handleHeaders(context, streamId, headers, endOfStream)) {
-            super.onHeadersRead(context, streamId, headers, padding, endOfStream);
-        }
-    }
-
     private boolean handleHeaders(
             ChannelHandlerContext context, int streamId, Http2Headers headers, boolean endOfStream) {
         if (!isHttpStream(streamId)) { // otherwise these are trailers
-            if (!handlesAllStreams && isGrpc(headers)) {
+            boolean endsCall = endOfStream && headers.method() == null;
+            if (!handlesAllStreams && (GrpcHeaders.isGrpc(headers) || endsCall)) {
                 return false;
             }
             var memory = httpService
@@ -112,12 +108,6 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
         return requests.containsKey(streamId) || exchanges.containsKey(streamId);
     }
 
-    private static boolean isGrpc(Http2Headers headers) {
-        CharSequence contentType = get(headers, HttpHeaderNames.CONTENT_TYPE);
-        return AsciiString.of(contentType).startsWith(GRPC);
-    }
-
-    /** gRPC's implementation of the headers accepts names of type {@link AsciiString} only. */
     private static CharSequence get(Http2Headers headers, AsciiString name) {
         CharSequence value = headers.get(name);
         return value == null ? AsciiString.EMPTY_STRING : value;
@@ -168,15 +158,6 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
         }
     }
 
-    @Override
-    public void onRstStreamRead(ChannelHandlerContext context, int streamId, long errorCode) throws Http2Exception {
-        if (isHttpStream(streamId)) {
-            closeStream(streamId);
-        } else {
-            super.onRstStreamRead(context, streamId, errorCode);
-        }
-    }
-
     private void serve(ChannelHandlerContext context, int streamId) {
         PartialHttpRequest partialRequest = removeRequest(streamId);
         if (partialRequest == null) {
@@ -203,8 +184,10 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
     private HttpExchange open(ChannelHandlerContext context, int streamId, boolean isHead) {
         HttpExchange exchange = new HttpExchange(
                 context.executor(),
+                outputTurn,
                 ClientConnections.of(context.channel()),
-                new Http2ResponseWriter(connection, context, streamId, isHead));
+                new Http2ResponseWriter(
+                        connection, new StreamOutput(connection, connection.connection().stream(streamId)), isHead));
         exchanges.put(streamId, exchange);
         return exchange;
     }

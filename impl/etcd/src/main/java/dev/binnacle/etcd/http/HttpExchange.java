@@ -1,13 +1,17 @@
 package dev.binnacle.etcd.http;
 
+import dev.binnacle.etcd.grpc.CallOrigin;
 import dev.binnacle.etcd.memory.ClientConnection;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
+import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,6 +56,7 @@ public final class HttpExchange {
     };
 
     private final EventExecutor eventLoop;
+    private final Executor outputTurn;
     private final ClientConnection clientConnection;
     private ResponseWriter responseWriter;
     private final Map<String, String> headers = new LinkedHashMap<>();
@@ -60,19 +65,20 @@ public final class HttpExchange {
     private boolean isComplete;
     private boolean isStream;
 
-    HttpExchange(EventExecutor eventLoop, ClientConnection clientConnection, ResponseWriter responseWriter) {
+    HttpExchange(
+            EventExecutor eventLoop,
+            Executor outputTurn,
+            ClientConnection clientConnection,
+            ResponseWriter responseWriter) {
+        this.outputTurn = outputTurn;
         this.clientConnection = clientConnection;
         this.eventLoop = eventLoop;
         this.responseWriter = responseWriter;
     }
 
-    public EventExecutor eventLoop() {
-        return eventLoop;
-    }
-
-    /** See {@link SharedPortNegotiator#CONNECTION}. */
-    public ClientConnection clientConnection() {
-        return clientConnection;
+    /** For a call of the JSON gateway. As in etcd, the certificate of its client does not count. */
+    public CallOrigin originOfCall(@Nullable SocketAddress remote) {
+        return new CallOrigin(eventLoop, outputTurn, clientConnection, remote, "", true);
     }
 
     public void setListener(ExchangeListener newListener) {

@@ -1,45 +1,31 @@
 package dev.binnacle.etcd.http;
 
-import dev.binnacle.etcd.direct.CallReset;
-import dev.binnacle.etcd.direct.DirectCallHandler;
-import dev.binnacle.etcd.direct.DirectMethods;
-import dev.binnacle.etcd.direct.Http2CallReset;
-import dev.binnacle.etcd.direct.SocketQueue;
-import dev.binnacle.etcd.memory.ClientConnection;
-import dev.binnacle.etcd.memory.MemoryAccount;
+import dev.binnacle.etcd.connection.ClientConnections;
+import dev.binnacle.etcd.connection.EventLoopTurns;
+import dev.binnacle.etcd.connection.InputGate;
+import dev.binnacle.etcd.grpc.CallOrigin;
+import dev.binnacle.etcd.grpc.GrpcConnection;
+import dev.binnacle.etcd.http2.Http2Server;
 import dev.binnacle.etcd.memory.Share;
-import dev.binnacle.tls.AlertDelivery;
-import dev.binnacle.tls.ClientCommonName;
-import io.grpc.Attributes;
-import io.grpc.Grpc;
-import io.grpc.netty.GrpcHttp2ConnectionHandler;
-import io.grpc.netty.InternalWriteBufferingAndExceptionHandlerUtils;
 import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.ChannelPipeline;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.codec.http2.Http2FrameListener;
-import io.netty.handler.ssl.SslHandler;
-import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-/**
- * Detects the protocol of a connection by its first bytes. The selected handlers are inserted directly after this one:
- * the next handler belongs to gRPC and closes the connection if it receives bytes before the detection is complete.
- */
+/** Detects the protocol of a connection by its first bytes, and replaces itself with the handlers of that protocol. */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the connection, which the handlers observe
 final class HttpVersionDetector extends ByteToMessageDecoder {
     private static final Logger LOG = LoggerFactory.getLogger(HttpVersionDetector.class);
@@ -52,36 +38,19 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
     /** Go's default limit, which etcd has. */
     private static final int HTTP1_HEADER_BYTES_MAX = 1 << 20;
 
-    private final SharedPortNegotiator.PortProtocols protocols;
-    private final @Nullable PortTls tls;
-    private final LimitedHttpService httpService;
-    private final DirectMethods directMethods;
-    private final BooleanSupplier acceptsCalls;
-    private final GrpcHttp2ConnectionHandler grpcHandler;
+    private final Port port;
+    private final EventLoopTurns turns;
     private @Nullable Future<?> timeout;
     private boolean isHeld;
 
-    HttpVersionDetector(
-            SharedPortNegotiator.PortProtocols protocols,
-            @Nullable PortTls tls,
-            LimitedHttpService httpService,
-            DirectMethods directMethods,
-            BooleanSupplier acceptsCalls,
-            GrpcHttp2ConnectionHandler grpcHandler) {
-        this.protocols = protocols;
-        this.tls = tls;
-        this.httpService = httpService;
-        this.directMethods = directMethods;
-        this.acceptsCalls = acceptsCalls;
-        this.grpcHandler = grpcHandler;
+    HttpVersionDetector(Port port, EventLoopTurns turns) {
+        this.port = port;
+        this.turns = turns;
     }
 
     @Override
     public void handlerAdded(ChannelHandlerContext context) {
-        if (tls != null) {
-            context.pipeline().addBefore(context.name(), null, new AlertDelivery());
-            context.pipeline().addBefore(context.name(), null, tls.newHandler(context.alloc()));
-        }
+
         timeout = context.executor().schedule(() -> context.close(), DETECTION_SECONDS_MAX, TimeUnit.SECONDS);
     }
 
@@ -98,13 +67,13 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
             return;
         }
         if (in.getInt(in.readerIndex()) == HTTP2_PREFACE_START) {
-            if (acceptsCalls.getAsBoolean() || Http2Preface.hasRequest(in)) {
+            if (port.grpc().acceptsCalls() || Http2Preface.hasRequest(in)) {
                 startHttp2(context);
             } else if (!isHeld) {
                 isHeld = true;
                 startHttp2Later(context);
             }
-        } else if (protocols == SharedPortNegotiator.PortProtocols.GRPC) {
+        } else if (port.protocols() == Port.Protocols.GRPC) {
             in.skipBytes(in.readableBytes());
             context.close();
         } else {
@@ -119,7 +88,7 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
                             if (context.isRemoved()) {
                                 return; // closed, or started by a request
                             }
-                            if (acceptsCalls.getAsBoolean()) {
+                            if (port.grpc().acceptsCalls()) {
                                 startHttp2(context);
                             } else {
                                 startHttp2Later(context);
@@ -130,83 +99,55 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
     }
 
     private void startHttp2(ChannelHandlerContext context) {
-        ChannelPipeline pipeline = context.pipeline();
-        Http2FrameListener grpcListener = grpcHandler.decoder().frameListener();
-        Http2CallReset callReset = new Http2CallReset(grpcHandler, grpcListener, directMethods.byteCounter());
-        Attributes attributes = attributes(context, callReset);
-        MemoryAccount memory = httpService.requestMemory();
-        ClientConnection connection = ClientConnections.of(context.channel());
-        var limiter = new GrpcRequestLimiter(
-                grpcHandler,
-                new DirectCallHandler(grpcHandler, callReset, directMethods, attributes),
-                memory,
-                connection,
-                acceptsCalls);
-        var calls = new EmptyStreamDelay(grpcHandler, limiter, memory.of(Share.CALLS), connection);
-        grpcHandler.decoder().frameListener(calls);
-        if (protocols != SharedPortNegotiator.PortProtocols.GRPC) {
-            boolean handlesAllStreams = protocols == SharedPortNegotiator.PortProtocols.HTTP;
-            HttpClientIdentity client = HttpClientIdentity.of(pipeline);
-            grpcHandler
-                    .decoder()
-                    .frameListener(new Http2RequestHandler(grpcHandler, calls, httpService, client, handlesAllStreams));
+        Channel channel = context.channel();
+        InputGate input = InputGate.forHttp2(turns);
+        HttpClientIdentity client = HttpClientIdentity.of(context.pipeline());
+        CallOrigin origin = new CallOrigin(
+                channel.eventLoop(),
+                input.outputTurn(),
+                ClientConnections.of(channel),
+                client.address(),
+                client.commonName().orElse(""),
+                false);
+        Http2Server http2 = Http2Server.create(port.streamsMax(), port.pingRules());
+        Http2FrameListener streams = GrpcConnection.serve(
+                channel,
+                http2,
+                origin,
+                input.inputTurn(),
+                port.grpc(),
+                port.http().requestMemory());
+        if (port.protocols() != Port.Protocols.GRPC) {
+            streams = new Http2RequestHandler(http2, streams, port, client, input.outputTurn());
         }
-        DataFrameSplitter splitter = new DataFrameSplitter();
-        MessageFraming.install(grpcHandler.connection(), splitter);
-        pipeline.addAfter(context.name(), null, grpcHandler);
-        pipeline.addAfter(context.name(), null, splitter);
-        grpcHandler.connection().addListener(new EarlyEndReset(grpcHandler, pipeline.context(grpcHandler)));
-        pipeline.addAfter(context.name(), null, new PingAckDelay());
-        pipeline.addAfter(context.name(), null, new SignsOfLife(grpcListener));
-        pipeline.addAfter(context.name(), null, new SocketQueue());
-        pipeline.addAfter(context.name(), null, InputGate.forHttp2());
-        grpcHandler.handleProtocolNegotiationCompleted(attributes, null);
-        pipeline.remove(this);
-    }
-
-    private static Attributes attributes(ChannelHandlerContext context, CallReset callReset) {
-        EventExecutor eventLoop = context.channel().eventLoop();
-        Attributes.Builder attributes = Attributes.newBuilder()
-                .set(SharedPortNegotiator.EVENT_LOOP, eventLoop)
-                .set(SharedPortNegotiator.CONNECTION, ClientConnections.of(context.channel()))
-                .set(SharedPortNegotiator.CALL_RESET, callReset)
-                .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, context.channel().remoteAddress())
-                .set(Grpc.TRANSPORT_ATTR_LOCAL_ADDR, context.channel().localAddress());
-        SslHandler ssl = context.pipeline().get(SslHandler.class);
-        if (ssl != null) {
-            SSLSession session = ssl.engine().getSession();
-            attributes.set(Grpc.TRANSPORT_ATTR_SSL_SESSION, session);
-            ClientCommonName.of(session).ifPresent(name -> attributes.set(SharedPortNegotiator.COMMON_NAME, name));
-        }
-        return attributes.build();
+        context.pipeline().addLast(input);
+        http2.start(context.pipeline(), streams);
+        context.pipeline().remove(this);
     }
 
     /** Scripts end their lines without a carriage return, and close their direction before they read. */
     private void startHttp1(ChannelHandlerContext context) {
         context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
-        ChannelPipeline pipeline = context.pipeline();
-        InputGate input = InputGate.forHttp1();
-        pipeline.addAfter(
-                context.name(), null, new Http1RequestHandler(httpService, HttpClientIdentity.of(pipeline), input));
-        pipeline.addAfter(context.name(), null, new HttpObjectAggregator(httpService.bodyBytesMax()));
-        pipeline.addAfter(
-                context.name(),
-                null,
-                new Http1BodyLimiter(httpService.requestMemory().of(Share.REQUESTS)));
-        pipeline.addAfter(context.name(), null, new HeaderSpelling());
-        pipeline.addAfter(
-                context.name(),
-                null,
-                new HttpServerCodec(
-                        new HttpDecoderConfig()
-                                .setStrictLineParsing(false)
-                                .setMaxInitialLineLength(HTTP1_HEADER_BYTES_MAX)
-                                .setMaxHeaderSize(HTTP1_HEADER_BYTES_MAX),
-                        Integer.MAX_VALUE)); // the gate limits the pipelined requests, without ending the connection
-        pipeline.addAfter(context.name(), null, input);
-        pipeline.remove(this);
-        // gRPC also manages this connection. Its request to close must reach Http1RequestHandler.
-        InternalWriteBufferingAndExceptionHandlerUtils.writeBufferingAndRemove(context.channel());
+        InputGate input = InputGate.forHttp1(turns);
+        HttpDecoderConfig lenient = new HttpDecoderConfig()
+                .setStrictLineParsing(false)
+                .setMaxInitialLineLength(HTTP1_HEADER_BYTES_MAX)
+                .setMaxHeaderSize(HTTP1_HEADER_BYTES_MAX);
+        context.pipeline()
+                .addLast(input)
+                .addLast(new HttpServerCodec(lenient, Integer.MAX_VALUE)) // the gate limits the pipelined requests
+                .addLast(new HeaderSpelling())
+                .addLast(new Http1BodyLimiter(port.http().requestMemory().of(Share.REQUESTS)))
+                .addLast(new HttpObjectAggregator(port.http().bodyBytesMax()))
+                .addLast(new Http1RequestHandler(port.http(), HttpClientIdentity.of(context.pipeline()), input))
+                .remove(this);
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (InputGate.isEndOfInput(event)) {
+            context.close();
+        }
     }
 
     @Override

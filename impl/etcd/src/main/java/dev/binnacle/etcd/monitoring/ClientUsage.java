@@ -3,7 +3,7 @@ package dev.binnacle.etcd.monitoring;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
-import dev.binnacle.etcd.http.ClientConnections;
+import dev.binnacle.etcd.connection.ClientConnections;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.MemoryAccount;
 import dev.binnacle.etcd.memory.Share;

@@ -1,7 +1,7 @@
 package dev.binnacle.etcd.parts;
 
-import dev.binnacle.etcd.direct.PartWriter;
-import dev.binnacle.etcd.rpc.GzipResponses;
+import dev.binnacle.etcd.grpc.Gzip;
+import dev.binnacle.etcd.grpc.PartWriter;
 import dev.binnacle.store.Invariant;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -58,7 +58,7 @@ final class GzippedMessage implements PartWriter {
 
     /** Takes over the part. Equal parts give equal results. Any thread. */
     static ByteBuf compress(ByteBuf part) {
-        Deflater deflater = new Deflater(GzipResponses.LEVEL, true);
+        Deflater deflater = new Deflater(Gzip.LEVEL, true);
         try {
             int sizeBytesMax = part.readableBytes() + part.readableBytes() / 7 + 64; // nine bits for each byte
             ByteBuf compressed = ByteBufAllocator.DEFAULT.ioBuffer(sizeBytesMax);

@@ -1,12 +1,11 @@
 package dev.binnacle.etcd.parts;
 
 import dev.binnacle.etcd.api.ResponseHeader;
-import dev.binnacle.etcd.direct.PartWriter;
+import dev.binnacle.etcd.grpc.PartWriter;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.etcd.rpc.EtcdErrors;
-import dev.binnacle.etcd.rpc.EventLoops;
 import dev.binnacle.etcd.rpc.PartChannel;
 import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.etcd.rpc.UnaryCall;
@@ -27,12 +26,10 @@ public final class LargeResponses {
 
     /** @param readers read and encode the parts, in the turns of a connection */
     public LargeResponses(
-            Function<ClientConnection, Executor> readers,
-            ServiceEnvironment environment,
-            EventLoops eventLoops,
-            long partSizeBytes) {
+            Function<ClientConnection, Executor> readers, ServiceEnvironment environment, long partSizeBytes) {
+
         this.resources = new PartSender.Resources(
-                readers, environment.memory().of(Share.PARTS), environment.timer(), eventLoops, partSizeBytes);
+                readers, environment.memory().of(Share.PARTS), environment.timer(), partSizeBytes);
     }
 
     /**

@@ -3,8 +3,6 @@ package dev.binnacle.etcd.parts;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Reservation;
-import dev.binnacle.etcd.rpc.EventLoops;
-import dev.binnacle.etcd.rpc.OutputTurns;
 import dev.binnacle.etcd.rpc.PartChannel;
 import dev.binnacle.store.CompactedException;
 import io.netty.buffer.ByteBuf;
@@ -46,7 +44,7 @@ final class PartSender {
             Function<ClientConnection, Executor> readers,
             ClientMemory memory,
             ScheduledExecutorService timer,
-            EventLoops eventLoops,
+
             long partSizeBytes) {}
 
     private static final class Pending {
@@ -65,7 +63,7 @@ final class PartSender {
     private final Resources resources;
     private final MessageParts parts;
     private final PartChannel channel;
-    private final OutputTurns turns;
+
     private final Consumer<Boolean> onEnd;
 
     /** Of all parts that have not left this member. */
@@ -86,7 +84,7 @@ final class PartSender {
         this.resources = resources;
         this.parts = parts;
         this.channel = channel;
-        this.turns = resources.eventLoops.outputTurnsOf(channel.eventLoop());
+
         this.onEnd = onEnd;
         this.memory = channel.memory()
                 .extendInto(
@@ -197,7 +195,7 @@ final class PartSender {
     private void onEventLoop(Runnable next, Runnable ifStopped) {
         try {
             channel.eventLoop()
-                    .execute(() -> turns.run(() -> {
+                    .execute(() -> channel.turn().execute(() -> {
                         next.run();
                         proceed();
                     }));

@@ -4,7 +4,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
 import dev.binnacle.etcd.api.Event;
 import dev.binnacle.etcd.api.KeyValue;
-import dev.binnacle.etcd.direct.DirectResponseWriter;
+import dev.binnacle.etcd.grpc.TransportCall;
 import dev.binnacle.store.Invariant;
 import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.storage.RecordHead;
@@ -22,7 +22,7 @@ final class ProtobufEncoding {
 
     static List<Section> sectionsOf(LargeMessage message) {
         List<Section> sections = new ArrayList<>();
-        ByteBuffer prefix = ByteBuffer.allocate(DirectResponseWriter.PREFIX_BYTES);
+        ByteBuffer prefix = ByteBuffer.allocate(TransportCall.PREFIX_BYTES);
         sections.add(new Section.Literal(prefix.put((byte) 0)
                 .putInt(Math.toIntExact(message.sizeBytes()))
                 .array()));

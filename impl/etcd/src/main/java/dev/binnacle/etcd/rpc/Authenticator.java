@@ -1,6 +1,7 @@
 package dev.binnacle.etcd.rpc;
 
-import dev.binnacle.etcd.http.SharedPortNegotiator;
+import dev.binnacle.etcd.grpc.CallMetadata;
+import dev.binnacle.etcd.grpc.TransportCall;
 import dev.binnacle.etcd.rpc.MethodAccess.Moment;
 import dev.binnacle.etcd.token.AuthenticationConfig;
 import dev.binnacle.etcd.token.Credentials;
@@ -11,7 +12,6 @@ import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.mvcc.View;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -22,13 +22,6 @@ import org.jspecify.annotations.Nullable;
  * there whether the caller may use the method at all.
  */
 public final class Authenticator {
-    private static final Metadata.Key<String> TOKEN_HEADER = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Metadata.Key<String> AUTHORIZATION_HEADER =
-            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
-    /** Present in calls from etcd's JSON gateway. The client certificate is then the gateway's, not the user's. */
-    private static final Metadata.Key<String> GATEWAY_HEADER =
-            Metadata.Key.of("grpcgateway-accept", Metadata.ASCII_STRING_MARSHALLER);
-
     private static final String BEARER_PREFIX = "Bearer ";
 
     private final MemberApi member;
@@ -62,11 +55,10 @@ public final class Authenticator {
                 || (rules.user(AuthUser.ROOT) != null && MethodAccess.of(method).right() == MethodAccess.Right.ROOT);
     }
 
-    Credentials credentials(ServerCall<?, ?> call, Metadata headers) {
-        String commonName = authenticatesByCertificate && !headers.containsKey(GATEWAY_HEADER)
-                ? call.getAttributes().get(SharedPortNegotiator.COMMON_NAME)
-                : null;
-        return new Credentials(tokenProvider, token(headers), commonName == null ? "" : commonName);
+    Credentials credentials(TransportCall<?, ?> call, Metadata headers) {
+        boolean trustsCertificate = authenticatesByCertificate && !headers.containsKey(CallMetadata.GATEWAY);
+        return new Credentials(
+                tokenProvider, token(headers), trustsCertificate ? call.origin().commonName() : "");
     }
 
     /** Calls back with OK or the refusal, at once or on a thread of the member. */
@@ -104,9 +96,9 @@ public final class Authenticator {
     }
 
     private static @Nullable String token(Metadata headers) {
-        String token = headers.get(TOKEN_HEADER);
+        String token = headers.get(CallMetadata.TOKEN);
         if (token == null) {
-            token = headers.get(AUTHORIZATION_HEADER);
+            token = headers.get(CallMetadata.AUTHORIZATION);
         }
         return token != null && token.startsWith(BEARER_PREFIX) ? token.substring(BEARER_PREFIX.length()) : token;
     }

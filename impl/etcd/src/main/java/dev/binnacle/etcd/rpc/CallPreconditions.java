@@ -1,6 +1,6 @@
 package dev.binnacle.etcd.rpc;
 
-import io.grpc.InternalMetadata;
+import dev.binnacle.etcd.grpc.CallMetadata;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.nio.ByteBuffer;
@@ -10,10 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The checks before every call, in etcd's order. */
 public final class CallPreconditions {
-    private static final Metadata.Key<String> HAS_LEADER =
-            Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Metadata.Key<byte[]> CLIENT_API_VERSION =
-            InternalMetadata.keyOf("client-api-version", new RawBytes());
+
     private static final String UNKNOWN_VERSION = "unknown";
 
     private final MemberApi member;
@@ -39,7 +36,7 @@ public final class CallPreconditions {
         if (!isAllowedOnLearner && member.isLearner()) {
             return EtcdErrors.NOT_SUPPORTED_FOR_LEARNER;
         }
-        byte[] version = headers.get(CLIENT_API_VERSION);
+        byte[] version = headers.get(CallMetadata.CLIENT_API_VERSION);
         String versionName = version == null ? UNKNOWN_VERSION : utf8(version);
         if (versionName == null) {
             return EtcdErrors.INVALID_CLIENT_API_VERSION;
@@ -50,7 +47,7 @@ public final class CallPreconditions {
     }
 
     static boolean requiresLeader(Metadata headers) {
-        return "true".equals(headers.get(HAS_LEADER));
+        return "true".equals(headers.get(CallMetadata.HAS_LEADER));
     }
 
     private static @Nullable String utf8(byte[] bytes) {
@@ -61,19 +58,6 @@ public final class CallPreconditions {
                     .toString();
         } catch (CharacterCodingException e) {
             return null;
-        }
-    }
-
-    /** Keeps the bytes unchanged. gRPC's ASCII marshaller replaces other characters. */
-    private static final class RawBytes implements InternalMetadata.TrustedAsciiMarshaller<byte[]> {
-        @Override
-        public byte[] toAsciiString(byte[] value) {
-            return value;
-        }
-
-        @Override
-        public byte[] parseAsciiString(byte[] serialized) {
-            return serialized;
         }
     }
 }

@@ -1,6 +1,5 @@
 package dev.binnacle.etcd.rpc;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.StoreError;
@@ -10,12 +9,10 @@ import dev.binnacle.store.watch.WatchResponse.RefusalReason;
 import dev.binnacle.store.watch.WatchResponse.RejectedByCaller;
 import io.grpc.Status;
 import io.grpc.Status.Code;
-import java.io.IOException;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The errors of the API, each from its entry of {@link Refusal}. Clients identify errors by their text, so the
@@ -113,29 +110,6 @@ public final class EtcdErrors {
 
     public static Status of(RequestFailure failure) {
         return BY_FAILURE[failure.ordinal()];
-    }
-
-    /** The text of Go's gRPC library, which etcd uses. */
-    static Status messageTooLarge(int sizeBytes, int sizeBytesMax) {
-        return Refusal.REQUEST_TOO_LARGE.status(
-                Code.RESOURCE_EXHAUSTED,
-                "grpc: received message larger than max (" + sizeBytes + " vs. " + sizeBytesMax + ")");
-    }
-
-    /** As above. {@code cause} is the reason of gRPC's parser. */
-    static Status malformedMessage(boolean isUnary, @Nullable Throwable cause) {
-        IOException ioException =
-                cause instanceof InvalidProtocolBufferException invalid ? invalid.unwrapIOException() : null;
-        if (ioException != null && !(ioException instanceof InvalidProtocolBufferException)) {
-            return invalid(Code.INTERNAL, "grpc: failed to decompress the message: " + ioException.getMessage());
-        }
-        boolean isText = cause != null && String.valueOf(cause.getMessage()).contains("UTF-8");
-        return invalid(
-                Code.INTERNAL,
-                (isUnary ? "grpc: error unmarshalling request: " : "grpc: failed to unmarshal the received message: ")
-                        + (isText
-                                ? "string field contains invalid UTF-8"
-                                : "proto: cannot parse invalid wire-format data"));
     }
 
     /** The cancel reason of a watch that the server rejects: the error as Go's gRPC formats it. */

@@ -1,5 +1,7 @@
 package dev.binnacle.etcd.rpc;
 
+import dev.binnacle.etcd.grpc.ReceivedMessage;
+import dev.binnacle.etcd.grpc.RequestParser;
 import dev.binnacle.etcd.memory.ClientMemory;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerMethodDefinition;
@@ -10,7 +12,7 @@ public final class MethodFactory {
     private final CallPreconditions preconditions;
     private final RpcMetrics metrics;
     private final StreamingCallRegistry streamingCalls;
-    private final EventLoops eventLoops;
+
     private final ClientMemory responseMemory;
     private final int messageBytesMax;
 
@@ -18,14 +20,13 @@ public final class MethodFactory {
             CallPreconditions preconditions,
             RpcMetrics metrics,
             StreamingCallRegistry streamingCalls,
-            EventLoops eventLoops,
             int messageBytesMax,
             ClientMemory responseMemory) {
         this.responseMemory = responseMemory;
         this.preconditions = preconditions;
         this.metrics = metrics;
         this.streamingCalls = streamingCalls;
-        this.eventLoops = eventLoops;
+
         this.messageBytesMax = messageBytesMax;
     }
 
@@ -72,19 +73,11 @@ public final class MethodFactory {
         return ServerMethodDefinition.create(
                 withSizeLimit(method),
                 new StreamingCallHandler<>(
-                        preconditions,
-                        metrics.forMethod(method),
-                        isAllowedOnLearner,
-                        streamingCalls,
-                        eventLoops,
-                        handler));
+                        preconditions, metrics.forMethod(method), isAllowedOnLearner, streamingCalls, handler));
     }
 
     private <Q, R> MethodDescriptor<ReceivedMessage<Q>, R> withSizeLimit(MethodDescriptor<Q, R> method) {
-        return method.toBuilder(
-                        new ReceivedMessage.SizeLimitedMarshaller<>(
-                                method.getRequestMarshaller(), messageBytesMax, method.getType()),
-                        method.getResponseMarshaller())
+        return method.toBuilder(new RequestParser<>(method, messageBytesMax), method.getResponseMarshaller())
                 .build();
     }
 }

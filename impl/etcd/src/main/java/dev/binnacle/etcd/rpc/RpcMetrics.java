@@ -1,11 +1,10 @@
 package dev.binnacle.etcd.rpc;
 
+import dev.binnacle.etcd.grpc.GrpcServices;
 import dev.binnacle.etcd.rpc.MethodMetrics.SlowCalls;
 import dev.binnacle.statemachine.metrics.MetricFactory;
 import dev.binnacle.statemachine.request.RequestWaits;
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
@@ -149,24 +148,7 @@ public final class RpcMetrics {
         return clientRequestsByKind.computeIfAbsent(label + type, kind -> clientRequests.labelValues(type, label));
     }
 
-    /** All streams share one tracer, because it only adds to counters. */
-    public ServerStreamTracer.Factory byteCountingTracer() {
-        ServerStreamTracer tracer = new ServerStreamTracer() {
-            @Override
-            public void inboundUncompressedSize(long bytes) {
-                receivedBytes.inc(bytes);
-            }
-
-            @Override
-            public void outboundUncompressedSize(long bytes) {
-                sentBytes.inc(bytes);
-            }
-        };
-        return new ServerStreamTracer.Factory() {
-            @Override
-            public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
-                return tracer;
-            }
-        };
+    public GrpcServices.ByteCounters byteCounters() {
+        return new GrpcServices.ByteCounters(receivedBytes::inc, sentBytes::inc);
     }
 }

@@ -1,17 +1,15 @@
 package dev.binnacle.etcd.rpc;
 
-import dev.binnacle.etcd.direct.PartWriter;
-import dev.binnacle.etcd.http.SharedPortNegotiator;
+import dev.binnacle.etcd.grpc.TransportCall;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.token.Credentials;
 import io.grpc.Metadata;
-import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.netty.util.concurrent.EventExecutor;
-import java.util.Objects;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -26,14 +24,13 @@ import org.slf4j.LoggerFactory;
 public final class StreamingCall<R> {
     private static final Logger LOG = LoggerFactory.getLogger(StreamingCall.class);
 
-    private final ServerCall<?, R> serverCall;
+    private final TransportCall<?, R> serverCall;
     private final EventExecutor eventLoop;
-    private final OutputTurns turns;
+
     private final MethodMetrics metrics;
     private final Authenticator authenticator;
     private final Metadata headers;
-    private final Runnable reset;
-    private final PartWriter.Source partWriters;
+
     private final long startNs = System.nanoTime();
     private boolean hasSentHeaders;
     private boolean isClosed;
@@ -41,30 +38,21 @@ public final class StreamingCall<R> {
     private Consumer<Status> beforeStatus = status -> {};
 
     StreamingCall(
-            ServerCall<?, R> serverCall,
-            EventExecutor eventLoop,
-            OutputTurns turns,
-            MethodMetrics metrics,
-            Authenticator authenticator,
-            Metadata headers) {
+            TransportCall<?, R> serverCall, MethodMetrics metrics, Authenticator authenticator, Metadata headers) {
         this.serverCall = serverCall;
-        this.eventLoop = eventLoop;
-        this.turns = turns;
+        this.eventLoop = serverCall.origin().eventLoop();
         this.metrics = metrics;
         this.authenticator = authenticator;
         this.headers = headers;
-        this.partWriters = WholeMessageWriter.sourceFor(serverCall, headers);
-        this.reset = Objects.requireNonNull(serverCall.getAttributes().get(SharedPortNegotiator.CALL_RESET))
-                .ofStartingCall(Refusal.WATCH_NOT_READ.reset());
     }
 
-    /** Counts responses of this stream in {@code memory}. Only while the stream is opened. */
+    /** Counts responses of this stream in {@code memory}. */
     public UnreadResponses countResponsesIn(ClientMemory memory) {
-        return new UnreadResponses(memory, serverCall, eventLoop, () -> close(EtcdErrors.RESPONSE_MEMORY_FULL));
+        return new UnreadResponses(memory, serverCall, () -> close(EtcdErrors.RESPONSE_MEMORY_FULL));
     }
 
     public ClientConnection connection() {
-        return Objects.requireNonNull(serverCall.getAttributes().get(SharedPortNegotiator.CONNECTION));
+        return serverCall.origin().connection();
     }
 
     /** Memory for which the stream is reset with {@code status} if its client stalls. */
@@ -72,7 +60,7 @@ public final class StreamingCall<R> {
         return memory.newReservation(connection(), eventLoop, () -> reset(status));
     }
 
-    /** Lowers the 32 KiB that gRPC holds for a stream that is still ready. Only while the stream is opened. */
+    /** Lowers the 32 KiB that may be unsent while the stream is still ready. */
     public void limitUnsentBytes(int sizeBytes) {
         serverCall.setOnReadyThreshold(sizeBytes);
     }
@@ -167,6 +155,15 @@ public final class StreamingCall<R> {
         metrics.countSent();
     }
 
+    /** As {@link #send}, for a response whose fields are already encoded. Other streams may share the arrays. */
+    public void sendEncoded(List<byte[]> fields) {
+        if (!isClosed) {
+            sendHeaders();
+            serverCall.sendEncoded(fields);
+            metrics.countSent();
+        }
+    }
+
     /**
      * Whether a request may be read before the earlier ones have responses. Invalid JSON ends its stream at once, which
      * would lose them.
@@ -176,14 +173,14 @@ public final class StreamingCall<R> {
     }
 
     public boolean isJson() {
-        return serverCall.getAttributes().get(SharedPortNegotiator.IS_JSON) != null;
+        return serverCall.origin().isJson();
     }
 
     /** For the next response. Nothing else may be sent until its last part is written. */
     public PartChannel openPartChannel(Reservation memory) {
         sendHeaders();
         metrics.countSent();
-        return new PartChannel(partWriters.newPartWriter(), eventLoop, PartChannel.describe(serverCall), memory);
+        return PartChannel.of(serverCall, memory);
     }
 
     /** Requests one more message from the client. */
@@ -230,7 +227,7 @@ public final class StreamingCall<R> {
     private void reset(Status status) {
         beforeStatus = _ -> {};
         close(status);
-        eventLoop.execute(reset); // after gRPC has written the status
+        eventLoop.execute(() -> serverCall.reset(Refusal.WATCH_NOT_READ.reset())); // after the status
     }
 
     /** The client has cancelled the call or disconnected. */
@@ -262,9 +259,9 @@ public final class StreamingCall<R> {
         }
     }
 
-    /** Runs {@code step}, which sends responses, at once or when its turn has come. If it throws, the stream ends. */
+    /** Runs {@code step}, which sends responses, in the turn of the connection. If it throws, the stream ends. */
     public void inTurn(Runnable step) {
-        turns.run(() -> runGuarded(step));
+        serverCall.origin().outputTurn().execute(() -> runGuarded(step));
     }
 
     /** Runs {@code task} on a thread of {@code executor}. If the task throws, the stream ends. */

@@ -1,13 +1,12 @@
 package dev.binnacle.etcd.rpc;
 
-import dev.binnacle.etcd.http.SharedPortNegotiator;
+import dev.binnacle.etcd.grpc.ReceivedMessage;
+import dev.binnacle.etcd.grpc.TransportCall;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
-import io.netty.util.concurrent.EventExecutor;
-import java.util.Objects;
 
 /**
  * Serves the calls of one method that is streaming or may take long. All methods run on the event loop of the call's
@@ -18,7 +17,7 @@ final class StreamingCallHandler<Q, R> implements ServerCallHandler<ReceivedMess
     private final MethodMetrics metrics;
     private final boolean isAllowedOnLearner;
     private final StreamingCallRegistry streamingCalls;
-    private final EventLoops eventLoops;
+
     private final StreamingCall.StreamHandler<Q, R> handler;
 
     StreamingCallHandler(
@@ -26,13 +25,12 @@ final class StreamingCallHandler<Q, R> implements ServerCallHandler<ReceivedMess
             MethodMetrics metrics,
             boolean isAllowedOnLearner,
             StreamingCallRegistry streamingCalls,
-            EventLoops eventLoops,
             StreamingCall.StreamHandler<Q, R> handler) {
         this.preconditions = preconditions;
         this.metrics = metrics;
         this.isAllowedOnLearner = isAllowedOnLearner;
         this.streamingCalls = streamingCalls;
-        this.eventLoops = eventLoops;
+
         this.handler = handler;
     }
 
@@ -40,15 +38,8 @@ final class StreamingCallHandler<Q, R> implements ServerCallHandler<ReceivedMess
     public ServerCall.Listener<ReceivedMessage<Q>> startCall(
             ServerCall<ReceivedMessage<Q>, R> serverCall, Metadata headers) {
         metrics.countStarted();
-        EventExecutor eventLoop =
-                Objects.requireNonNull(serverCall.getAttributes().get(SharedPortNegotiator.EVENT_LOOP));
-        StreamingCall<R> stream = new StreamingCall<>(
-                serverCall,
-                eventLoop,
-                eventLoops.outputTurnsOf(eventLoop),
-                metrics,
-                preconditions.authenticator(),
-                headers);
+        StreamingCall<R> stream =
+                new StreamingCall<>((TransportCall<Q, R>) serverCall, metrics, preconditions.authenticator(), headers);
         boolean isUnary = serverCall.getMethodDescriptor().getType() == MethodType.UNARY; // one that may take long
         Status error = preconditions.check(headers, isUnary ? "unary" : "stream", isAllowedOnLearner);
         if (error != null) {
@@ -57,14 +48,21 @@ final class StreamingCallHandler<Q, R> implements ServerCallHandler<ReceivedMess
         }
         streamingCalls.add(stream);
         stream.requestNext();
-        return new StreamRequestListener(stream, handler.open(stream));
+        return new StreamRequestListener(
+                stream,
+                handler.open(stream),
+                serverCall.getMethodDescriptor().getType().clientSendsOneMessage());
     }
 
     private final class StreamRequestListener extends ServerCall.Listener<ReceivedMessage<Q>> {
         private final StreamingCall<R> stream;
         private final StreamingCall.RequestListener<Q> requests;
+        private final boolean takesOneMessage;
+        private boolean hasReceived;
 
-        StreamRequestListener(StreamingCall<R> stream, StreamingCall.RequestListener<Q> requests) {
+        StreamRequestListener(
+                StreamingCall<R> stream, StreamingCall.RequestListener<Q> requests, boolean takesOneMessage) {
+            this.takesOneMessage = takesOneMessage;
             this.stream = stream;
             this.requests = requests;
         }
@@ -75,7 +73,10 @@ final class StreamingCallHandler<Q, R> implements ServerCallHandler<ReceivedMess
             Q message = received.message();
             if (message == null) {
                 stream.close(received.error());
+            } else if (takesOneMessage && hasReceived) {
+                stream.close(EtcdErrors.SECOND_MESSAGE);
             } else if (!stream.isClosed()) {
+                hasReceived = true;
                 stream.runGuarded(() -> requests.onMessage(message));
             }
         }

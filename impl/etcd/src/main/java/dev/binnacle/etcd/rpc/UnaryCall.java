@@ -1,7 +1,7 @@
 package dev.binnacle.etcd.rpc;
 
 import com.google.protobuf.MessageLite;
-import dev.binnacle.etcd.direct.PartWriter;
+import dev.binnacle.etcd.grpc.TransportCall;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Reservation;
@@ -16,7 +16,6 @@ import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.View;
 import io.grpc.Metadata;
-import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.Optional;
@@ -37,11 +36,11 @@ public final class UnaryCall<R> {
     /** Bounds the repetitions of a command that changes of users or roles overtake. */
     private static final int ATTEMPTS_MAX = 10;
 
-    private final ServerCall<?, R> serverCall;
+    private final TransportCall<?, R> serverCall;
     private final EventExecutor eventLoop;
     private final MethodMetrics metrics;
     private final UnreadResponses memory;
-    private final PartWriter.Source partWriters;
+
     private final long startNs = System.nanoTime();
     private @Nullable Object request; // for the log of slow calls
     private @Nullable Reservation requestMemory; // owned by the event loop
@@ -59,18 +58,16 @@ public final class UnaryCall<R> {
     private @Nullable Object auditedRequest; // null once it is logged
 
     UnaryCall(
-            ServerCall<?, R> serverCall,
-            EventExecutor eventLoop,
+            TransportCall<?, R> serverCall,
             MethodMetrics metrics,
             ClientMemory memory,
             Authenticator authenticator,
             Metadata headers) {
         this.authenticator = authenticator;
         this.headers = headers;
-        this.memory = new UnreadResponses(memory, serverCall, eventLoop, () -> {});
-        this.partWriters = WholeMessageWriter.sourceFor(serverCall, headers);
+        this.memory = new UnreadResponses(memory, serverCall, () -> {});
         this.serverCall = serverCall;
-        this.eventLoop = eventLoop;
+        this.eventLoop = serverCall.origin().eventLoop();
         this.metrics = metrics;
     }
 
@@ -251,8 +248,7 @@ public final class UnaryCall<R> {
             return null;
         }
         metrics.countSent();
-        return new PartChannel(
-                partWriters.newPartWriter(), eventLoop, PartChannel.describe(serverCall), memory.reservation());
+        return PartChannel.of(serverCall, memory.reservation());
     }
 
     /** Whether a response would come too late. */

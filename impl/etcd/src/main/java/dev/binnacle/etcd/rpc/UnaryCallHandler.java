@@ -6,15 +6,14 @@ import dev.binnacle.etcd.api.PutRequest;
 import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.TxnRequest;
-import dev.binnacle.etcd.http.SharedPortNegotiator;
+import dev.binnacle.etcd.grpc.ReceivedMessage;
+import dev.binnacle.etcd.grpc.TransportCall;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.UsualRequest;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
-import io.netty.util.concurrent.EventExecutor;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -51,10 +50,11 @@ public final class UnaryCallHandler<Q, R> implements ServerCallHandler<ReceivedM
     @Override
     public ServerCall.Listener<ReceivedMessage<Q>> startCall(ServerCall<ReceivedMessage<Q>, R> call, Metadata headers) {
         metrics.countStarted();
-        EventExecutor eventLoop = Objects.requireNonNull(call.getAttributes().get(SharedPortNegotiator.EVENT_LOOP));
-        call.request(2); // gRPC reports the half-close only if a second message is requested
+
+        call.request(2); // a second message is an error
         return new UnaryRequestListener(
-                new UnaryCall<>(call, eventLoop, metrics, responseMemory, preconditions.authenticator(), headers),
+                new UnaryCall<>(
+                        (TransportCall<Q, R>) call, metrics, responseMemory, preconditions.authenticator(), headers),
                 headers);
     }
 

@@ -1,15 +1,11 @@
 package dev.binnacle.etcd.rpc;
 
-import dev.binnacle.etcd.direct.CallReset;
-import dev.binnacle.etcd.http.SharedPortNegotiator;
+import dev.binnacle.etcd.grpc.CallOrigin;
+import dev.binnacle.etcd.grpc.TransportCall;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.store.Result;
-import io.grpc.Attributes;
-import io.grpc.ServerCall;
-import io.netty.util.concurrent.EventExecutor;
-import java.util.Objects;
 import java.util.function.Consumer;
 
 /** The memory of the responses of one call, from their creation until they have left this member. Thread-safe. */
@@ -25,23 +21,14 @@ public final class UnreadResponses {
     private final Reservation reservation;
     private final int factor;
 
-    /**
-     * Only while the call starts.
-     *
-     * @param beforeReset runs if the call ends because its client does not read
-     */
-    UnreadResponses(ClientMemory memory, ServerCall<?, ?> call, EventExecutor eventLoop, Runnable beforeReset) {
-        Attributes attributes = call.getAttributes();
-        CallReset resets = call instanceof CallReset own
-                ? own
-                : Objects.requireNonNull(attributes.get(SharedPortNegotiator.CALL_RESET));
-        Runnable reset = resets.ofStartingCall(Refusal.RESPONSE_NOT_READ.reset());
-        this.factor = attributes.get(SharedPortNegotiator.IS_JSON) == null ? 1 : JSON_FACTOR;
-        this.reservation = memory.newReservation(
-                Objects.requireNonNull(attributes.get(SharedPortNegotiator.CONNECTION)), eventLoop, () -> {
-                    beforeReset.run();
-                    eventLoop.execute(reset); // after gRPC has written the status
-                });
+    /** @param beforeReset runs if the call ends because its client does not read */
+    UnreadResponses(ClientMemory memory, TransportCall<?, ?> call, Runnable beforeReset) {
+        CallOrigin origin = call.origin();
+        this.factor = origin.isJson() ? JSON_FACTOR : 1;
+        this.reservation = memory.newReservation(origin.connection(), origin.eventLoop(), () -> {
+            beforeReset.run();
+            origin.eventLoop().execute(() -> call.reset(Refusal.RESPONSE_NOT_READ.reset())); // after the status
+        });
     }
 
     public boolean tryAdd(long sizeBytes) {

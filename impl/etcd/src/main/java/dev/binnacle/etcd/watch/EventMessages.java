@@ -1,32 +1,35 @@
 package dev.binnacle.etcd.watch;
 
-import dev.binnacle.etcd.api.Event;
+import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.store.watch.WatchResponse.WatchedEvent;
 import java.lang.ref.WeakReference;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
- * The messages of recent events. All watchers of an event share one message, which is built and measured once and
- * refers to the store's keys and values. Each connection then copies it into its own buffer. The next collection frees
- * the messages, so that large values do not stay in memory. Thread-safe.
+ * The encoded form of recent events, as a field of a watch response. All watchers of an event share one array, which
+ * each connection copies into its frames. The next collection frees the arrays, so that large values do not stay in
+ * memory. Thread-safe.
  */
 final class EventMessages {
     private static final int SLOT_COUNT = 1024;
 
-    private final AtomicReferenceArray<WeakReference<MappedEvent>> slots = new AtomicReferenceArray<>(SLOT_COUNT);
+    private final AtomicReferenceArray<WeakReference<EncodedEvent>> slots = new AtomicReferenceArray<>(SLOT_COUNT);
 
-    private record MappedEvent(WatchedEvent event, Event message) {}
+    private record EncodedEvent(WatchedEvent event, byte[] field) {}
 
     @SuppressWarnings("ReferenceEquality") // the store passes the same object to all watchers
-    Event messageOf(WatchedEvent event) {
+    byte[] fieldOf(WatchedEvent event) {
         int slot = System.identityHashCode(event) & (SLOT_COUNT - 1);
-        WeakReference<MappedEvent> reference = slots.getAcquire(slot);
-        MappedEvent mapped = reference == null ? null : reference.get();
-        if (mapped == null || mapped.event != event) {
-            mapped = new MappedEvent(event, ResponseMapper.event(event));
-            slots.setRelease(slot, new WeakReference<>(mapped));
+        WeakReference<EncodedEvent> reference = slots.getAcquire(slot);
+        EncodedEvent encoded = reference == null ? null : reference.get();
+        if (encoded == null || encoded.event != event) {
+            WatchResponse onlyEvent = WatchResponse.newBuilder()
+                    .addEvents(ResponseMapper.event(event))
+                    .build();
+            encoded = new EncodedEvent(event, onlyEvent.toByteArray());
+            slots.setRelease(slot, new WeakReference<>(encoded));
         }
-        return mapped.message;
+        return encoded.field;
     }
 }

@@ -1,7 +1,5 @@
 package dev.binnacle.etcd.watch;
 
-import com.google.protobuf.CodedOutputStream;
-import dev.binnacle.etcd.api.Event;
 import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.parts.LargeMessage;
 import dev.binnacle.etcd.parts.StoredElements;
@@ -40,8 +38,8 @@ public final class WatchResponseMapper {
         this.fragmentBytesMax = fragmentBytesMax;
     }
 
-    void send(
-            dev.binnacle.store.watch.WatchResponse response, boolean usesFragments, Consumer<WatchResponse> receiver) {
+    /** @param receiver gets the encoded fields of each message */
+    void send(dev.binnacle.store.watch.WatchResponse response, boolean usesFragments, Consumer<List<byte[]>> receiver) {
         WatchResponse.Builder message = WatchResponse.newBuilder()
                 .setHeader(responseMapper.header(response.revision()))
                 .setWatchId(response.watchId());
@@ -64,21 +62,22 @@ public final class WatchResponseMapper {
             }
             case LargeEvents _, Progress _ -> {}
         }
-        receiver.accept(message.build());
+        receiver.accept(List.of(message.build().toByteArray()));
     }
 
     private void sendEvents(
-            WatchResponse.Builder message, Events events, boolean usesFragments, Consumer<WatchResponse> receiver) {
+            WatchResponse.Builder message, Events events, boolean usesFragments, Consumer<List<byte[]>> receiver) {
+        List<byte[]> fields = new ArrayList<>(1 + events.events().size());
+        fields.add(message.build().toByteArray());
+        long sizeBytes = fields.getFirst().length;
         for (dev.binnacle.store.watch.WatchResponse.WatchedEvent event : events.events()) {
-            message.addEvents(eventMessages.messageOf(event));
+            fields.add(eventMessages.fieldOf(event));
+            sizeBytes += fields.getLast().length;
         }
-        WatchResponse fullResponse = message.build();
-        if (!usesFragments
-                || fullResponse.getEventsCount() < 2
-                || fullResponse.getSerializedSize() < fragmentBytesMax) {
-            receiver.accept(fullResponse);
+        if (!usesFragments || events.events().size() < 2 || sizeBytes < fragmentBytesMax) {
+            receiver.accept(fields);
         } else {
-            sendFragments(fullResponse, receiver);
+            sendFragments(message.setFragment(true).build().toByteArray(), fields, receiver);
         }
     }
 
@@ -86,25 +85,20 @@ public final class WatchResponseMapper {
      * Each fragment has as many events as fit, but at least one. All have the header of the whole response, because
      * Go's client joins them under that of the first.
      */
-    private void sendFragments(WatchResponse fullResponse, Consumer<WatchResponse> receiver) {
-        WatchResponse emptyFragment =
-                fullResponse.toBuilder().clearEvents().setFragment(true).build();
-        List<Event> events = new ArrayList<>();
-        long sizeBytes = emptyFragment.getSerializedSize();
-        for (Event event : fullResponse.getEventsList()) {
-            int eventBytes = CodedOutputStream.computeMessageSize(WatchResponse.EVENTS_FIELD_NUMBER, event);
-            if (!events.isEmpty() && sizeBytes + eventBytes >= fragmentBytesMax) {
-                receiver.accept(emptyFragment.toBuilder().addAllEvents(events).build());
-                events.clear();
-                sizeBytes = emptyFragment.getSerializedSize();
+    private void sendFragments(byte[] emptyFragment, List<byte[]> wholeResponse, Consumer<List<byte[]>> receiver) {
+        List<byte[]> fields = new ArrayList<>(List.of(emptyFragment));
+        long sizeBytes = emptyFragment.length;
+        for (byte[] event : wholeResponse.subList(1, wholeResponse.size())) {
+            if (fields.size() > 1 && sizeBytes + event.length >= fragmentBytesMax) {
+                receiver.accept(fields);
+                fields = new ArrayList<>(List.of(emptyFragment));
+                sizeBytes = emptyFragment.length;
             }
-            events.add(event);
-            sizeBytes += eventBytes;
+            fields.add(event);
+            sizeBytes += event.length;
         }
-        receiver.accept(emptyFragment.toBuilder()
-                .setFragment(false)
-                .addAllEvents(events)
-                .build());
+        fields.set(0, wholeResponse.getFirst());
+        receiver.accept(fields);
     }
 
     /** One message, or fragments as in {@link #sendFragments}. */

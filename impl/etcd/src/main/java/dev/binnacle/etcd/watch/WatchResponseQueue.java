@@ -286,7 +286,7 @@ final class WatchResponseQueue implements WatchSink {
         return new Events(first.watchId(), revision, events);
     }
 
-    /** gRPC keeps sent responses in memory until the client is ready for more. */
+    /** The connection keeps sent responses in memory until the client is ready for more. */
     private void releaseSent() {
         boolean isReady = isReady();
         if (!isSendingLarge && isReady == memory.isWaitingForClient()) {

@@ -29,7 +29,7 @@ public final class WatchSender {
         if (response instanceof Canceled canceled && canceled.isForbidden()) {
             stream.close(Refusal.RIGHTS_CHANGED.status());
         } else {
-            mapper.send(response, usesFragments, stream::send);
+            mapper.send(response, usesFragments, stream::sendEncoded);
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 
 /** etcd's Watch service. Each gRPC stream has a watch stream of the store and a queue for its responses. */
 public final class WatchService {
-    /** What gRPC may hold for a new stream without a reservation, once there are many streams. */
+    /** What the connection may hold for a new stream without a reservation, once there are many streams. */
     private static final int SCARCE_UNSENT_BYTES_MAX = 2 << 10;
 
     /** After so many requests, a stream lets the others use its event loop and the store. */

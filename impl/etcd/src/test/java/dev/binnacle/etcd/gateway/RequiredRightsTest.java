@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import dev.binnacle.etcd.fixture.SteppedServer;
-import dev.binnacle.etcd.rpc.ReceivedMessage;
+import dev.binnacle.etcd.grpc.ReceivedMessage;
 import dev.binnacle.store.Permission;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;

@@ -2,6 +2,9 @@ package dev.binnacle.etcd.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.etcd.connection.EventLoopTurns;
+import dev.binnacle.etcd.connection.InputGate;
+import dev.binnacle.etcd.connection.SocketQueue;
 import dev.binnacle.etcd.fixture.TestServer;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -22,16 +25,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A connection whose first request has no response yet. */
 class Http1RequestHandlerTest {
     private final List<HttpExchange> exchanges = new ArrayList<>();
-    private final InputGate input = InputGate.forHttp1();
-    private final EmbeddedChannel connection = new EmbeddedChannel(
-            input,
-            new HttpRequestDecoder(),
-            new HttpObjectAggregator(1000),
-            new Http1RequestHandler(
-                    new LimitedHttpService(
-                            (request, exchange) -> exchanges.add(exchange), 1000, TestServer.ampleMemory()),
-                    new HttpClientIdentity(false, Optional.empty(), null),
-                    input));
+    private final EmbeddedChannel connection = new EmbeddedChannel();
+    private final InputGate input = InputGate.forHttp1(new EventLoopTurns(connection.eventLoop(), () -> 0));
+
+    Http1RequestHandlerTest() {
+        connection
+                .pipeline()
+                .addLast(
+                        input,
+                        new HttpRequestDecoder(),
+                        new HttpObjectAggregator(1000),
+                        new Http1RequestHandler(
+                                new LimitedHttpService(
+                                        (request, exchange) -> exchanges.add(exchange), 1000, TestServer.ampleMemory()),
+                                new HttpClientIdentity(false, Optional.empty(), null),
+                                input));
+    }
 
     @BeforeEach
     void sendRequest() {
@@ -77,7 +86,8 @@ class Http1RequestHandlerTest {
     @Test
     void a_forced_close_does_not_wait() {
         var _ = connection.close();
-        connection.writeOutbound("now");
+        SocketQueue.closeNow(connection);
+        connection.runPendingTasks();
 
         assertThat(connection.isOpen()).isFalse();
         assertThat(exchanges.get(0).isComplete()).isTrue();

@@ -18,6 +18,7 @@ import dev.binnacle.etcd.api.StatusRequest;
 import dev.binnacle.etcd.api.StatusResponse;
 import dev.binnacle.etcd.fixture.InMemoryMember;
 import dev.binnacle.etcd.fixture.TestServer;
+import dev.binnacle.etcd.grpc.CallMetadata;
 import dev.binnacle.etcd.rpc.Authenticator;
 import dev.binnacle.etcd.rpc.CallPreconditions;
 import dev.binnacle.etcd.rpc.EtcdErrors;
@@ -26,15 +27,14 @@ import dev.binnacle.etcd.rpc.RpcMetrics;
 import dev.binnacle.etcd.rpc.StreamingCallRegistry;
 import dev.binnacle.etcd.token.AuthenticationConfig;
 import dev.binnacle.store.Alarm;
-import io.grpc.InternalMetadata;
 import io.grpc.Metadata;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.stub.MetadataUtils;
+import io.netty.util.AsciiString;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -249,6 +249,8 @@ class MaintenanceServiceTest {
     }
 
     private static Metadata versionHeader(byte[] version) {
-        return InternalMetadata.newMetadata("client-api-version".getBytes(StandardCharsets.US_ASCII), version);
+        Metadata headers = new Metadata();
+        CallMetadata.add(headers, AsciiString.of("client-api-version"), new AsciiString(version));
+        return headers;
     }
 }

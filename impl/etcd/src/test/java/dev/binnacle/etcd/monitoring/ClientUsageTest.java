@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Value;
-import dev.binnacle.etcd.http.ClientConnections;
+import dev.binnacle.etcd.connection.ClientConnections;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.MemoryAccount;
 import dev.binnacle.etcd.memory.Share;

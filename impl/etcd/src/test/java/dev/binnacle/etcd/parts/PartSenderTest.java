@@ -2,12 +2,11 @@ package dev.binnacle.etcd.parts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.etcd.direct.PartWriter;
+import dev.binnacle.etcd.connection.EventLoopTurns;
+import dev.binnacle.etcd.grpc.PartWriter;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Share;
-import dev.binnacle.etcd.rpc.EventLoops;
-import dev.binnacle.etcd.rpc.OutputTurns;
 import dev.binnacle.etcd.rpc.PartChannel;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -31,7 +30,7 @@ class PartSenderTest {
     private long nowMs;
     private long writeNs;
     private long spentNs;
-    private final EventLoops eventLoops = new EventLoops(() -> spentNs);
+    private final Executor turn = new EventLoopTurns(loop.eventLoop(), () -> spentNs).newOutputTurn(() -> {});
     private Executor readers = loop.eventLoop();
     private ClientMemory memory = memoryOfParts(4);
 
@@ -62,11 +61,11 @@ class PartSenderTest {
             PartChannel channel = new PartChannel(
                     this,
                     loop.eventLoop(),
+                    turn,
                     "a test",
                     memory.newReservation(new ClientConnection(), loop.eventLoop(), () -> {}));
             new PartSender(
-                            new PartSender.Resources(
-                                    connection -> readers, memory, loop.eventLoop(), eventLoops, PART_BYTES),
+                            new PartSender.Resources(connection -> readers, memory, loop.eventLoop(), PART_BYTES),
                             new MessageParts(sections, PART_BYTES),
                             channel,
                             isComplete -> outcome = isComplete ? "complete" : "ended")
@@ -116,7 +115,7 @@ class PartSenderTest {
 
     @Test
     void the_event_loop_reads_its_sockets_between_parts_that_take_a_whole_turn() {
-        writeNs = OutputTurns.TURN_NS_MIN;
+        writeNs = EventLoopTurns.TURN_NS;
         memory = memoryOfParts(100);
         Client client = new Client(3, PART_BYTES);
         var _ = loop.eventLoop().schedule(() -> client.received.add("input"), 0, TimeUnit.NANOSECONDS);

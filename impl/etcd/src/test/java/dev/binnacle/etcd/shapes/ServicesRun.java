@@ -12,7 +12,7 @@ import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.fixture.SteppedCall;
 import dev.binnacle.etcd.fixture.SteppedServer;
 import dev.binnacle.etcd.fixture.TestServer;
-import dev.binnacle.etcd.http.OpenCalls;
+import dev.binnacle.etcd.grpc.OpenCalls;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.etcd.token.TokenProvider;

@@ -14,7 +14,7 @@ import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchProgressRequest;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
-import dev.binnacle.etcd.direct.FullSocket;
+import dev.binnacle.etcd.connection.FullSocket;
 import dev.binnacle.etcd.fixture.SteppedCall;
 import dev.binnacle.etcd.fixture.SteppedServer;
 import dev.binnacle.etcd.fixture.TestServer;

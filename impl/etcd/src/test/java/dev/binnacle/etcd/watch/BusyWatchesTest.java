@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
+import dev.binnacle.etcd.connection.EventLoopTurns;
 import dev.binnacle.etcd.fixture.SteppedCall;
 import dev.binnacle.etcd.fixture.SteppedServer;
-import dev.binnacle.etcd.rpc.OutputTurns;
 import dev.binnacle.store.watch.WatchResponse.Progress;
 import dev.binnacle.store.watch.WatchSink;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ class BusyWatchesTest {
         SteppedCall<WatchRequest, WatchResponse> client = server.open(WatchGrpc.getWatchMethod());
         client.passResponsesTo(_ -> {
             seen.add(name);
-            server.spendNs(OutputTurns.TURN_NS_MIN);
+            server.spendNs(EventLoopTurns.TURN_NS);
         });
         return new OpenStream(client, server.member.watchSink);
     }

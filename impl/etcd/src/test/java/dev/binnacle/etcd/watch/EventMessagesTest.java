@@ -2,6 +2,8 @@ package dev.binnacle.etcd.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.store.Event;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.watch.WatchResponse.WatchedEvent;
@@ -16,11 +18,11 @@ class EventMessagesTest {
     }
 
     @Test
-    void the_watchers_of_an_event_share_its_message() {
+    void the_watchers_of_an_event_share_its_bytes() {
         WatchedEvent event = eventAt(2);
 
         long messageCount = IntStream.range(0, 1_000)
-                .map(watcher -> System.identityHashCode(messages.messageOf(event)))
+                .map(watcher -> System.identityHashCode(messages.fieldOf(event)))
                 .distinct()
                 .count();
 
@@ -28,9 +30,12 @@ class EventMessagesTest {
     }
 
     @Test
-    void no_event_gets_the_message_of_another() {
+    void no_event_gets_the_message_of_another() throws InvalidProtocolBufferException {
         for (long revision = 1; revision <= 10_000; revision++) {
-            assertThat(messages.messageOf(eventAt(revision)).getKv().getModRevision())
+            assertThat(WatchResponse.parseFrom(messages.fieldOf(eventAt(revision)))
+                            .getEvents(0)
+                            .getKv()
+                            .getModRevision())
                     .isEqualTo(revision);
         }
     }

@@ -3,6 +3,7 @@ package dev.binnacle.etcd.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.fixture.SteppedServer;
 import dev.binnacle.etcd.service.ResponseMapper;
@@ -11,6 +12,8 @@ import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.watch.WatchResponse.Canceled;
 import dev.binnacle.store.watch.WatchResponse.Events;
 import dev.binnacle.store.watch.WatchResponse.WatchedEvent;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,8 +33,19 @@ class WatchResponseMapperTest {
     private List<WatchResponse> map(
             dev.binnacle.store.watch.WatchResponse response, boolean usesFragments, int fragmentBytesMax) {
         List<WatchResponse> messages = new ArrayList<>();
-        new WatchResponseMapper(headers, fragmentBytesMax).send(response, usesFragments, messages::add);
+        new WatchResponseMapper(headers, fragmentBytesMax)
+                .send(response, usesFragments, fields -> messages.add(parse(fields)));
         return messages;
+    }
+
+    private static WatchResponse parse(List<byte[]> fields) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        fields.forEach(bytes::writeBytes);
+        WatchResponse message = WatchGrpc.getWatchMethod().parseResponse(new ByteArrayInputStream(bytes.toByteArray()));
+        assertThat(bytes.toByteArray())
+                .as("the bytes of protobuf's own encoding")
+                .isEqualTo(message.toByteArray());
+        return message;
     }
 
     private WatchResponse whole(int eventCount) {

@@ -1,20 +1,23 @@
 package dev.binnacle.simulation.machine;
 
-import dev.binnacle.etcd.http.SharedPortNegotiator;
+import dev.binnacle.etcd.grpc.CallMetadata;
+import dev.binnacle.etcd.grpc.CallOrigin;
+import dev.binnacle.etcd.grpc.PartWriter;
+import dev.binnacle.etcd.grpc.ReceivedMessage;
+import dev.binnacle.etcd.grpc.TransportCall;
 import dev.binnacle.etcd.memory.ClientConnection;
-import dev.binnacle.etcd.rpc.ReceivedMessage;
-import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
+import io.netty.handler.codec.http2.Http2Error;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
 
 /** Both ends of a gRPC call, with the order of events and the flow control that the services rely on. */
-final class SimulatedCall<Q, R> extends ServerCall<ReceivedMessage<Q>, R> implements ClientCall<Q> {
+final class SimulatedCall<Q, R> extends TransportCall<Q, R> implements ClientCall<Q> {
     private static final Status DISCONNECTED = Status.UNAVAILABLE.withDescription("the connection was closed");
 
     private final ServerMethodDefinition<ReceivedMessage<Q>, R> method;
@@ -22,7 +25,7 @@ final class SimulatedCall<Q, R> extends ServerCall<ReceivedMessage<Q>, R> implem
     private final SimulatedExecutor loop;
     private final EventQueue events;
     private final Consumer<SimulatedCall<?, ?>> onEnd;
-    private final Attributes attributes;
+    private final CallOrigin origin;
     private final Metadata headers = new Metadata();
     private final Deque<Q> requests = new ArrayDeque<>();
     private ServerCall.Listener<ReceivedMessage<Q>> server = new ServerCall.Listener<>() {};
@@ -44,19 +47,13 @@ final class SimulatedCall<Q, R> extends ServerCall<ReceivedMessage<Q>, R> implem
         this.loop = loop;
         this.events = events;
         this.onEnd = onEnd;
-        Attributes.Builder builder = Attributes.newBuilder()
-                .set(SharedPortNegotiator.EVENT_LOOP, loop)
-                .set(SharedPortNegotiator.CALL_RESET, error -> this::disconnect)
-                .set(SharedPortNegotiator.CONNECTION, new ClientConnection());
-        this.attributes = (caller.commonName().isEmpty()
-                        ? builder
-                        : builder.set(SharedPortNegotiator.COMMON_NAME, caller.commonName()))
-                .build();
+        // No time passes during a step, so a connection never uses up its turn.
+        this.origin = new CallOrigin(loop, Runnable::run, new ClientConnection(), null, caller.commonName(), false);
         if (!caller.token().isEmpty()) {
-            headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), caller.token());
+            headers.put(CallMetadata.TOKEN, caller.token());
         }
         if (caller.requiresLeader()) {
-            headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
+            headers.put(CallMetadata.HAS_LEADER, "true");
         }
     }
 
@@ -173,8 +170,18 @@ final class SimulatedCall<Q, R> extends ServerCall<ReceivedMessage<Q>, R> implem
     }
 
     @Override
-    public Attributes getAttributes() {
-        return attributes;
+    public CallOrigin origin() {
+        return origin;
+    }
+
+    @Override
+    public PartWriter newPartWriter() {
+        return new WholeMessageWriter<>(this);
+    }
+
+    @Override
+    public void reset(Http2Error error) {
+        disconnect();
     }
 
     @Override

@@ -13,10 +13,6 @@ import org.slf4j.LoggerFactory;
 public final class MemberLogAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     private static final InheritableThreadLocal<RunningServer> OWNER = new InheritableThreadLocal<>();
 
-    /** Warns with a stack trace about calls whose connection was reset. The application shares this logger. */
-    private static final java.util.logging.Logger GRPC_LOG =
-            java.util.logging.Logger.getLogger("io.grpc.netty.NettyServerHandler");
-
     private static @Nullable MemberLogAppender installed; // guarded by the class
 
     private final JsonLayout layout = new JsonLayout();
@@ -31,7 +27,7 @@ public final class MemberLogAppender extends UnsynchronizedAppenderBase<ILogging
         if (installed == null || !installed.isStarted()) {
             // While another thread initializes SLF4J, it returns a substitute.
             Poll.until("Logback", () -> LoggerFactory.getILoggerFactory() instanceof LoggerContext);
-            GRPC_LOG.setFilter(line -> OWNER.get() == null);
+
             Logger root = LogSetup.reset("info");
             MemberLogAppender appender = new MemberLogAppender();
             appender.setContext(root.getLoggerContext());

@@ -1,0 +1,137 @@
+package dev.binnacle.etcd.grpc;
+
+import dev.binnacle.etcd.http2.Http2Server;
+import dev.binnacle.etcd.http2.StreamOutput;
+import dev.binnacle.etcd.memory.ClientMemory;
+import dev.binnacle.etcd.memory.MemoryAccount;
+import dev.binnacle.etcd.memory.Share;
+import dev.binnacle.etcd.refusal.Refusal;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.codec.http2.Http2Connection;
+import io.netty.handler.codec.http2.Http2ConnectionAdapter;
+import io.netty.handler.codec.http2.Http2FrameAdapter;
+import io.netty.handler.codec.http2.Http2FrameListener;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.Http2Stream;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+
+/** Begins a {@link GrpcCall} for each stream of one connection, and passes its frames to it. Owned by the event loop. */
+public final class GrpcConnection extends Http2FrameAdapter {
+    final Http2Server http2;
+    final CallOrigin origin;
+    final Executor inputTurn;
+    final GrpcServices.ByteCounters byteCounters;
+    final ClientMemory requestMemory;
+    final CallDeadlines deadlines;
+    private final GrpcServices services;
+    private final OpenCalls openCalls;
+    private final Http2Connection.PropertyKey callKey;
+
+    private GrpcConnection(
+            Http2Server http2, CallOrigin origin, Executor inputTurn, GrpcServices services, MemoryAccount memory) {
+        this.http2 = http2;
+        this.origin = origin;
+        this.inputTurn = inputTurn;
+        this.services = services;
+        this.byteCounters = services.byteCounters;
+        this.requestMemory = memory.of(Share.REQUESTS);
+        this.deadlines = new CallDeadlines(origin.eventLoop());
+        this.openCalls = new OpenCalls(memory, origin.connection());
+        this.callKey = http2.connection().newKey();
+    }
+
+    /** Returns the listener for the frames of gRPC's streams. */
+    public static Http2FrameListener serve(
+            Channel channel,
+            Http2Server http2,
+            CallOrigin origin,
+            Executor inputTurn,
+            GrpcServices services,
+            MemoryAccount memory) {
+        GrpcConnection calls = new GrpcConnection(http2, origin, inputTurn, services, memory);
+        var _ = channel.closeFuture().addListener(_ -> calls.deadlines.close());
+        http2.connection().addListener(new Http2ConnectionAdapter() {
+            @Override
+            public void onStreamClosed(Http2Stream stream) {
+                calls.onStreamClosed(stream);
+            }
+        });
+        return new EmptyStreamDelay(http2, calls, memory.of(Share.CALLS), origin.connection());
+    }
+
+    private void onStreamClosed(Http2Stream stream) {
+        GrpcCall<?, ?> call = stream.removeProperty(callKey);
+        if (call != null) {
+            call.onStreamClosed();
+        }
+    }
+
+    /** Netty's decoder calls this overload for all headers. */
+    @Override
+    public void onHeadersRead(
+            ChannelHandlerContext context,
+            int streamId,
+            Http2Headers headers,
+            int dependency,
+            short weight,
+            boolean exclusive,
+            int padding,
+            boolean endOfStream) {
+        Http2Stream stream = http2.connection().stream(streamId);
+        if (stream.getProperty(callKey) == null && !stream.isHeadersSent()) { // otherwise these are trailers
+            begin(stream, headers);
+        }
+        if (endOfStream) {
+            passFrame(stream, Unpooled.EMPTY_BUFFER, true);
+        }
+    }
+
+    private void begin(Http2Stream stream, Http2Headers headers) {
+        StreamOutput output = new StreamOutput(http2, stream);
+        Http2Headers refusal = GrpcHeaders.refusalOf(headers);
+        if (refusal != null) {
+            output.writeTrailers(refusal, (_, _) -> {});
+            return;
+        }
+        CharSequence path = Objects.requireNonNullElse(headers.path(), "");
+        ServerMethodDefinition<?, ?> method = services.find(path);
+        if (!services.acceptsCalls()) { // the client has not waited for the settings of the server
+            refuse(output, Refusal.NOT_JOINED);
+        } else if (method == null) {
+            refuse(output, services.unknown(path.toString()));
+        } else {
+            Runnable release = openCalls.tryOpen(path, OpenCalls.sizeBytesOf(headers));
+            if (release == null) {
+                refuse(output, OpenCalls.refusalOf(path));
+            } else {
+                GrpcCall<?, ?> call = new GrpcCall<>(this, TransportCall.typed(method), output, headers, release);
+                stream.setProperty(callKey, call);
+                call.start(headers);
+            }
+        }
+    }
+
+    private static void refuse(StreamOutput output, Status status) {
+        output.writeTrailers(GrpcHeaders.trailers(status, false), (_, _) -> {});
+    }
+
+    /** A call opens the window of its stream when it needs more. */
+    @Override
+    public int onDataRead(ChannelHandlerContext context, int streamId, ByteBuf data, int padding, boolean endOfStream) {
+        passFrame(http2.connection().stream(streamId), data, endOfStream);
+        return 0;
+    }
+
+    private void passFrame(Http2Stream stream, ByteBuf data, boolean isLast) {
+        GrpcCall<?, ?> call = stream.getProperty(callKey);
+        if (call != null) {
+            call.onFrame(data, isLast);
+        }
+    }
+}

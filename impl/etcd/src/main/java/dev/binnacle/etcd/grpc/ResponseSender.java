@@ -1,0 +1,179 @@
+package dev.binnacle.etcd.grpc;
+
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.MessageLite;
+import dev.binnacle.etcd.http2.StreamOutput;
+import dev.binnacle.etcd.refusal.Refusal;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.WriteBufferWaterMark;
+import io.netty.handler.codec.http2.Http2Headers;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Encodes the responses of one call, and knows whether its client is ready for more. Owned by the event loop. */
+final class ResponseSender implements StreamOutput.WriteListener {
+    /** As in gRPC's libraries, a client with so many unsent bytes is not ready. */
+    private static final int UNSENT_BYTES_MAX = 32 << 10;
+
+    /** A small message is an array. It takes less time to encode or to compress than the request took to decode. */
+    private static final int SMALL_BYTES_MAX = 8 << 10;
+
+    /** With Netty's default, a part would take four system calls, and wake the client as often. */
+    private static final WriteBufferWaterMark LIMITS_FOR_PARTS = new WriteBufferWaterMark(512 << 10, 1 << 20);
+
+    private final GrpcConnection connection;
+    private final StreamOutput output;
+    private final boolean isUnary;
+    private final boolean isGzipped;
+    private final Runnable onReady;
+    private int unsentBytesMax = UNSENT_BYTES_MAX;
+    private long unsentBytes;
+    private boolean awaitsTurn;
+
+    ResponseSender(
+            GrpcConnection connection, StreamOutput output, boolean isUnary, boolean isGzipped, Runnable onReady) {
+        this.connection = connection;
+        this.output = output;
+        this.isUnary = isUnary;
+        this.isGzipped = isGzipped;
+        this.onReady = onReady;
+    }
+
+    void sendHeaders() {
+        if (!output.stream().isHeadersSent()) {
+            output.writeHeaders(isGzipped ? GrpcHeaders.GZIP_RESPONSE : GrpcHeaders.PLAIN_RESPONSE);
+        }
+    }
+
+    /** Streams send in the turns of their connection anyway. */
+    void send(MessageLite message) {
+        if (isUnary && isGzipped && message.getSerializedSize() > SMALL_BYTES_MAX) {
+            awaitsTurn = true;
+            connection.origin.outputTurn().execute(() -> sendInTurn(message));
+        } else if (output.isOpen()) {
+            send(encode(message));
+        }
+    }
+
+    private void sendInTurn(MessageLite message) {
+        try {
+            if (output.isOpen()) {
+                send(encode(message));
+            }
+        } catch (RuntimeException | Error e) {
+            output.reset(Refusal.INTERNAL_ERROR.reset()); // no success may follow
+            throw e;
+        }
+    }
+
+    private ByteBuf encode(MessageLite message) {
+        int sizeBytes = message.getSerializedSize();
+        int totalBytes = TransportCall.PREFIX_BYTES + sizeBytes;
+        ByteBuf data = sizeBytes <= SMALL_BYTES_MAX
+                ? Unpooled.wrappedBuffer(new byte[totalBytes]).clear()
+                : connection.http2.context().alloc().ioBuffer(totalBytes);
+        try {
+            CodedOutputStream target = CodedOutputStream.newInstance(
+                    data.writeByte(0).writeInt(sizeBytes).nioBuffer(TransportCall.PREFIX_BYTES, sizeBytes));
+            message.writeTo(target);
+            target.flush();
+            return data.writerIndex(totalBytes);
+        } catch (IOException e) {
+            data.release();
+            throw new UncheckedIOException(e); // not possible: the buffer has the size of the message
+        }
+    }
+
+    void send(List<byte[]> fields) {
+        int sizeBytes = 0;
+        for (byte[] field : fields) {
+            sizeBytes += field.length;
+        }
+        boolean isCopied = sizeBytes <= SMALL_BYTES_MAX;
+        ByteBuffer start = ByteBuffer.allocate(TransportCall.PREFIX_BYTES + (isCopied ? sizeBytes : 0))
+                .put((byte) 0)
+                .putInt(sizeBytes);
+        if (isCopied) {
+            for (byte[] field : fields) {
+                start.put(field);
+            }
+            send(Unpooled.wrappedBuffer(start.array()));
+        } else {
+            byte[][] arrays =
+                    Stream.concat(Stream.of(start.array()), fields.stream()).toArray(byte[][]::new);
+            send(Unpooled.wrappedBuffer(arrays));
+        }
+    }
+
+    private void send(ByteBuf message) {
+        int sizeBytes = message.readableBytes() - TransportCall.PREFIX_BYTES;
+        connection.byteCounters.sent().accept(sizeBytes);
+        ByteBuf data = isGzipped && sizeBytes > 0 ? Gzip.compress(message) : message;
+        unsentBytes += data.readableBytes();
+        sendHeaders();
+        output.writeData(data, false, this);
+    }
+
+    @Override
+    public void onEnd(int sizeBytes, boolean isSent) {
+        boolean wasReady = isReady();
+        unsentBytes -= sizeBytes;
+        if (isSent && !wasReady && isReady()) {
+            onReady.run();
+        }
+    }
+
+    boolean isReady() {
+        return unsentBytes < unsentBytesMax;
+    }
+
+    void limitUnsentBytes(int sizeBytes) {
+        unsentBytesMax = sizeBytes;
+    }
+
+    void sendStatus(Status status, StreamOutput.WriteListener listener) {
+        Http2Headers trailers = GrpcHeaders.trailers(status, output.stream().isHeadersSent());
+        if (awaitsTurn) {
+            connection.origin.outputTurn().execute(() -> output.writeTrailers(trailers, listener));
+        } else {
+            output.writeTrailers(trailers, listener);
+        }
+    }
+
+    PartWriter newPartWriter(TransportCall<?, ?> call) {
+        connection.http2.context().channel().config().setWriteBufferWaterMark(LIMITS_FOR_PARTS);
+        return new PartWriter() {
+            @Override
+            public boolean isGzipped() {
+                return isGzipped;
+            }
+
+            @Override
+            public void countMessage(long sizeBytes) {
+                connection.byteCounters.sent().accept(sizeBytes);
+            }
+
+            @Override
+            public void write(ByteBuf part, boolean isLast, Consumer<Boolean> onWritten) {
+                sendHeaders();
+                output.writeData(
+                        part, false, (_, isSent) -> call.origin().eventLoop().execute(() -> onWritten.accept(isSent)));
+                if (isLast && isUnary) {
+                    call.close(Refusal.SUCCESS, new Metadata());
+                }
+            }
+
+            @Override
+            public void reset() {
+                call.reset((isUnary ? Refusal.RESPONSE_NOT_READ : Refusal.WATCH_NOT_READ).reset());
+            }
+        };
+    }
+}
