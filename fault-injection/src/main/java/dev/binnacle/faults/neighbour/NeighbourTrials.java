@@ -13,8 +13,9 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
-/** Runs one generated client after the other on a cluster, beside a well-behaved client at each member. */
+/** Runs one generated client after the other on a cluster, beside well-behaved clients at each member. */
 public final class NeighbourTrials implements AutoCloseable {
     /** A stall can look shorter than it is by this much. */
     private static final long ROUND_PAUSE_MS = 25;
@@ -27,6 +28,7 @@ public final class NeighbourTrials implements AutoCloseable {
 
     private final CampaignCluster cluster;
     private final RunClock clock;
+    private final OperationStatistics statistics;
     private final List<NeighbourOutcome> outcomes = new ArrayList<>();
     private final List<WellBehavedClient> clients;
     private final ExecutorService threads =
@@ -35,6 +37,7 @@ public final class NeighbourTrials implements AutoCloseable {
     public NeighbourTrials(CampaignCluster cluster, RunClock clock, OperationStatistics statistics) {
         this.cluster = cluster;
         this.clock = clock;
+        this.statistics = statistics;
         this.clients = cluster.members().stream()
                 .map(member -> new WellBehavedClient(
                         member,
@@ -47,7 +50,8 @@ public final class NeighbourTrials implements AutoCloseable {
 
     /** The well-behaved clients get their watches and leases, without a neighbour. */
     public ValidatorResult warmUp() {
-        return serveDuring("warm-up", () -> clock.waitMs(WARM_UP_MS)).result(1, List.of());
+        return serveDuring(new ServiceRecord("warm-up"), clients, () -> clock.waitMs(WARM_UP_MS))
+                .result(1, List.of());
     }
 
     /** @param stepNsMax after this time, the neighbour goes on to its next step */
@@ -67,7 +71,7 @@ public final class NeighbourTrials implements AutoCloseable {
         NeighbourCalls calls = new NeighbourCalls(stepNsMax, () -> cluster.isRunning(member));
         NeighbourClient neighbour =
                 new NeighbourClient(shape, new KeyRequests("bad" + kind.ordinal()), calls, isKubernetes);
-        ServiceRecord record = serveDuring(kind.workload(), () -> {
+        ServiceRecord record = serveWithBusyClientAt(member, kind.workload(), () -> {
             try (calls) {
                 neighbour.run(cluster.backend().clientEndpoint(member), stepNsMax / PAUSE_DIVISOR);
                 if (kind == NeighbourKind.EXPIRING_LEASES) {
@@ -91,11 +95,29 @@ public final class NeighbourTrials implements AutoCloseable {
         return List.copyOf(outcomes);
     }
 
-    /** Each client ends with a whole round after the action, which shows that it still has its watch and lease. */
-    private ServiceRecord serveDuring(String name, Runnable action) {
+    /** A store for Kubernetes alone need not keep up with a busy client. */
+    private ServiceRecord serveWithBusyClientAt(String member, String name, Runnable action) {
         ServiceRecord record = new ServiceRecord(name);
+        if (cluster.system().api().isKubernetes()) {
+            return serveDuring(record, clients, action);
+        }
         AtomicBoolean isOver = new AtomicBoolean();
-        List<CompletableFuture<Void>> rounds = clients.stream()
+        String label = member + " (busy, beside " + name + ")";
+        try (var busy =
+                new WellBehavedClient(label, cluster.backend().clientEndpoint(member), clock, statistics, true)) {
+            busy.runRound(record); // it connects before the neighbour
+            threads.execute(() -> busy.stayBusy(isOver::get));
+            return serveDuring(
+                    record, Stream.concat(clients.stream(), Stream.of(busy)).toList(), action);
+        } finally {
+            isOver.set(true);
+        }
+    }
+
+    /** Each client ends with a whole round after the action, which shows that it still has its watch and lease. */
+    private ServiceRecord serveDuring(ServiceRecord record, List<WellBehavedClient> served, Runnable action) {
+        AtomicBoolean isOver = new AtomicBoolean();
+        List<CompletableFuture<Void>> rounds = served.stream()
                 .map(client -> CompletableFuture.runAsync(
                         () -> {
                             while (!isOver.get()) {

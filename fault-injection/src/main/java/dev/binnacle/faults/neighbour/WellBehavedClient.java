@@ -1,9 +1,11 @@
 package dev.binnacle.faults.neighbour;
 
 import com.google.protobuf.ByteString;
+import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.LeaseGrantRequest;
 import dev.binnacle.etcd.api.LeaseKeepAliveRequest;
 import dev.binnacle.etcd.api.LeaseKeepAliveResponse;
+import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.faults.client.CallResult.OutcomeKind;
@@ -18,7 +20,9 @@ import io.grpc.stub.StreamObserver;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +36,15 @@ final class WellBehavedClient implements AutoCloseable {
 
     private static final long PATIENCE_MS = 1_000 * PATIENCE_SECONDS;
     private static final long RETRY_MS = 20;
+
+    /** A busy client sends so many further reads ten times a second. */
+    static final int BURST_COUNT = 100;
+
+    private static final long BURST_INTERVAL_MS = 100;
+
+    /** More than it sends within its patience, so this limit never spares a member that falls behind. */
+    private static final int OPEN_READS_MAX = 12_000;
+
     private static final ByteString VALUE = ByteString.copyFromUtf8("small");
 
     private final String member;
@@ -54,6 +67,22 @@ final class WellBehavedClient implements AutoCloseable {
         this.statistics = statistics;
         this.hasLease = hasLease;
         this.requests = new KeyRequests("well-behaved-" + member);
+    }
+
+    /**
+     * Sends reads on the same connection until {@code isOver}, whether or not earlier ones are answered. If the member
+     * takes them too slowly, the requests of the rounds wait behind them.
+     */
+    void stayBusy(BooleanSupplier isOver) {
+        Semaphore room = new Semaphore(OPEN_READS_MAX);
+        RangeRequest read = requests.list().setSerializable(true).build();
+        var stub = KVGrpc.newFutureStub(client.keyValueStub(PATIENCE_MS).getChannel());
+        do {
+            for (int count = 0; count < BURST_COUNT && room.tryAcquire(); count++) {
+                stub.range(read).addListener(room::release, Runnable::run);
+            }
+            clock.waitMs(BURST_INTERVAL_MS);
+        } while (!isOver.getAsBoolean() && !Thread.currentThread().isInterrupted());
     }
 
     /** It replaces a lost watch or lease, so that the next neighbour is judged by itself. */

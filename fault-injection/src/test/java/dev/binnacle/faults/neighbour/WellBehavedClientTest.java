@@ -27,13 +27,17 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** One round at a store that either is full, or confirms the put and ends the watch. */
 class WellBehavedClientTest {
     private volatile long leftSeconds = 10;
     private volatile boolean confirmsPuts;
+    private volatile @Nullable CountDownLatch unansweredReads;
 
     private static <Q, R> ServerServiceDefinition.Builder with(
             ServerServiceDefinition.Builder service,
@@ -60,7 +64,14 @@ class WellBehavedClientTest {
 
     private Server startStore() throws IOException {
         var keys = ServerServiceDefinition.builder(KVGrpc.SERVICE_NAME);
-        with(keys, KVGrpc.getRangeMethod(), out -> complete(out, RangeResponse.getDefaultInstance()));
+        with(keys, KVGrpc.getRangeMethod(), out -> {
+            CountDownLatch unanswered = unansweredReads;
+            if (unanswered == null) {
+                complete(out, RangeResponse.getDefaultInstance());
+            } else {
+                unanswered.countDown();
+            }
+        });
         with(keys, KVGrpc.getTxnMethod(), out -> {
             if (confirmsPuts) {
                 complete(
@@ -118,6 +129,22 @@ class WellBehavedClientTest {
 
         assertThat(result.verdict()).isEqualTo(RunVerdict.VALID);
         assertThat(result.details()).singleElement().asString().startsWith("The store was full");
+    }
+
+    @Test
+    @Timeout(60)
+    void a_busy_client_goes_on_reading_although_it_gets_no_answer() throws IOException {
+        CountDownLatch unanswered = new CountDownLatch(3 * WellBehavedClient.BURST_COUNT);
+        unansweredReads = unanswered;
+        Server store = startStore();
+        try (var client = new WellBehavedClient(
+                "n1", new Endpoint("127.0.0.1", store.getPort()), new RunClock(), new OperationStatistics(), true)) {
+            client.stayBusy(() -> unanswered.getCount() == 0);
+        } finally {
+            store.shutdownNow();
+        }
+
+        assertThat(unanswered.getCount()).isZero();
     }
 
     @Test
