@@ -101,6 +101,17 @@ class LayersTest {
                 .check(MAIN);
     }
 
+    @Test
+    void the_front_end_uses_neither_grpcs_server_nor_its_internal_types() {
+        noClasses()
+                .that()
+                .resideInAPackage("dev.binnacle.etcd..")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("io\\.grpc\\.(netty\\..*|internal\\..*|Internal.*|Server|ServerBuilder)")
+                .check(MAIN);
+    }
+
     /** The rule against cycles ignores what the entry points use, so it would not see a cycle through them. */
     @Test
     void only_the_commands_of_the_checker_use_its_entry_point() {
