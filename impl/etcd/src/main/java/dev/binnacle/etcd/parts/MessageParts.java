@@ -1,7 +1,6 @@
 package dev.binnacle.etcd.parts;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -85,7 +84,7 @@ final class MessageParts {
 
         /** Reads and encodes the part. The caller releases the buffer. */
         ByteBuf read() throws IOException {
-            ByteBuf bytes = ByteBufAllocator.DEFAULT.ioBuffer(Math.toIntExact(sizeBytes));
+            ByteBuf bytes = PartBuffers.allocate(Math.toIntExact(sizeBytes));
             try {
                 for (int index = first.section; index <= afterLast.section && index < sections.size(); index++) {
                     int from = index == first.section ? first.item : 0;

@@ -3,7 +3,6 @@ package dev.binnacle.etcd.parts;
 import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.StoredKeys;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -100,7 +99,7 @@ public final class StoredElements {
     void forEach(int from, int to, ElementWriter writer) throws IOException {
         int keyBytes = keys.bufferBytes(first + from, first + to);
         int previousBytes = previous == null ? 0 : previous.bufferBytes(first + from, first + to);
-        ByteBuf buffer = ByteBufAllocator.DEFAULT.directBuffer(keyBytes + previousBytes);
+        ByteBuf buffer = PartBuffers.allocate(keyBytes + previousBytes);
         try {
             @Nullable
             KeyValueSlice[] states = keys.reader.read(first + from, first + to, buffer.nioBuffer(0, keyBytes));
