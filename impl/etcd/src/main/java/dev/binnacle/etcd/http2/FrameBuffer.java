@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the connection, which the handlers observe
 final class FrameBuffer extends ChannelOutboundHandlerAdapter {
     /** The socket's queue does not count the present buffer, so it must stay small. */
-    static final int BUFFER_BYTES_MAX = 65 << 10;
+    private static final int BUFFER_BYTES_MAX = 65 << 10;
+
+    /** A larger frame keeps its content in its own buffer, if the socket can take it from there. */
+    private static final int COPIED_BYTES_MAX = 8 << 10;
 
     private static final int BUFFER_BYTES_MIN = 512;
     private static final int GROWTH_FACTOR = 4;
@@ -63,9 +66,16 @@ final class FrameBuffer extends ChannelOutboundHandlerAdapter {
 
     /** Takes the bytes from {@code source}. The future completes when the socket has them. */
     ChannelFuture addData(int streamId, ByteBuf source, int sizeBytes, boolean isLast) {
-        Batch target = batchFor(Http2CodecUtil.FRAME_HEADER_LENGTH + sizeBytes);
+        boolean isCopied = sizeBytes <= COPIED_BYTES_MAX || !source.isDirect();
+        Batch target = batchFor(Http2CodecUtil.FRAME_HEADER_LENGTH + (isCopied ? sizeBytes : 0));
         addFrameHeader(target.frames, sizeBytes, Http2FrameTypes.DATA, isLast ? Http2Flags.END_STREAM : 0, streamId);
-        target.frames.writeBytes(source, sizeBytes);
+        if (isCopied) {
+            target.frames.writeBytes(source, sizeBytes);
+        } else {
+            ChannelHandlerContext own = Objects.requireNonNull(context);
+            own.write(target.frames.readRetainedSlice(target.frames.readableBytes()));
+            own.write(source.readRetainedSlice(sizeBytes)); // the rest of the batch follows, even if it is empty
+        }
         return target.written;
     }
 

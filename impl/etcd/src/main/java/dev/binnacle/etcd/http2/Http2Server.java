@@ -255,6 +255,15 @@ public final class Http2Server extends Http2ConnectionHandler {
         onError(own, false, cause);
     }
 
+    /** The client may have sent further frames before it had the reset of their stream. Netty would answer each. */
+    @Override
+    protected void onStreamError(
+            ChannelHandlerContext own, boolean isOutbound, Throwable cause, Http2Exception.StreamException error) {
+        if (error.error() != Http2Error.STREAM_CLOSED || connection().stream(error.streamId()) != null) {
+            super.onStreamError(own, isOutbound, cause, error);
+        }
+    }
+
     @Override
     protected void onConnectionError(
             ChannelHandlerContext own, boolean isOutbound, Throwable cause, @Nullable Http2Exception ofProtocol) {

@@ -254,6 +254,9 @@ class CallDutiesTest {
 
         assertThat(awaitEnd().headers.get("grpc-message")).endsWith("larger than max (4294967295 vs. 1572864)");
         assertThat(awaitEnd().headers).containsEntry("reset", "0");
+        client.send(DATA, 0, streamId, new byte[10]); // it was on its way
+        client.pings(1);
+        assertThat(next().type()).as("the frame after the reset").isEqualTo(RawHttp2Client.PING);
         assertServed();
     }
 

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RefusalTest {
     private static final Pattern ROW = Pattern.compile("\\| `([a-z-]+)`\\*? \\| ([^|]+) \\|");
     private static final Pattern OWN_STATUS = Pattern.compile(
-            "\\bStatus\\.(?!OK)([A-Z_]{3,}|from)|toStatus\\(|withDescription|Http2Error\\.(?!CANCEL|NO_ERROR)");
+            "\\bStatus\\.(?!OK)([A-Z_]{3,}|from)|toStatus\\(|withDescription|(?<!!= )Http2Error\\.(?!CANCEL|NO_ERROR)");
 
     @Test
     void the_manual_shows_each_entry_with_its_codes() throws IOException {
