@@ -2,6 +2,7 @@ package dev.binnacle.etcd.grpc;
 
 import com.google.protobuf.MessageLite;
 import dev.binnacle.etcd.http2.StreamOutput;
+import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.refusal.Refusal;
 import io.grpc.Metadata;
@@ -129,8 +130,8 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
             mayDecompress = false;
             requestedCount--;
             ReceivedMessage<Q> request = requests.next();
-            if (requestMemory != null && requests.heldBytes() == 0) {
-                requestMemory.release(); // the handler counts what it keeps
+            if (requests.heldBytes() == 0) {
+                releaseRequests(); // the handler counts what it keeps
             }
             receiver.onMessage(request);
         }
@@ -142,18 +143,13 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
             return;
         }
         boolean awaitsFrames = requestedCount > 0 && !requests.hasNext();
-        if (requestMemory == null && requests.heldBytes() > 0) {
-            requestMemory =
-                    connection.requestMemory.newReservation(origin().connection(), origin().eventLoop(), this::refuse);
+        boolean takesOne = getMethodDescriptor().getType().clientSendsOneMessage();
+        // The uploads of other calls must not end a stream, so it can also use the share in which it is counted itself.
+        if (!tryHoldIn(connection.requestMemory) && (takesOne || !tryHoldIn(connection.streamMemory))) {
+            refuse();
+            return;
         }
         if (requestMemory != null) {
-            long addedBytes = requests.heldBytes() - requestMemory.sizeBytes();
-            requestMemory.release(Math.max(0, -addedBytes));
-            if (!requestMemory.tryAdd(Math.max(0, addedBytes))) {
-                refuse();
-                return;
-            }
-            boolean takesOne = getMethodDescriptor().getType().clientSendsOneMessage();
             requestMemory.setWaitingForClient(awaitsFrames || takesOne || !responses.isReady());
         }
         if (awaitsFrames && !isHalfClosed) {
@@ -161,12 +157,33 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
         }
     }
 
+    /** @param share counts the unread bytes, unless an earlier one still does; if that fails, none does */
+    private boolean tryHoldIn(ClientMemory share) {
+        if (requestMemory == null) {
+            if (requests.heldBytes() == 0) {
+                return true;
+            }
+            requestMemory = share.newReservation(origin().connection(), origin().eventLoop(), this::refuse);
+        }
+        long addedBytes = requests.heldBytes() - requestMemory.sizeBytes();
+        requestMemory.release(Math.max(0, -addedBytes));
+        if (!requestMemory.tryAdd(Math.max(0, addedBytes))) {
+            releaseRequests();
+        }
+        return requestMemory != null;
+    }
+
+    private void releaseRequests() {
+        if (requestMemory != null) {
+            requestMemory.close();
+            requestMemory = null;
+        }
+    }
+
     private void dropRequests() {
         isClosed = true;
         requests.clear();
-        if (requestMemory != null) {
-            requestMemory.close();
-        }
+        releaseRequests();
     }
 
     // ---- responses
@@ -194,11 +211,6 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
     @Override
     public boolean isReady() {
         return !isClosed && responses.isReady();
-    }
-
-    @Override
-    public void setOnReadyThreshold(int sizeBytes) {
-        responses.limitUnsentBytes(sizeBytes);
     }
 
     private void onReady() {

@@ -21,13 +21,15 @@ import io.netty.handler.codec.http2.Http2Stream;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 
-/** Begins a {@link GrpcCall} for each stream of one connection, and passes its frames to it. Owned by the event loop. */
+/** Begins a {@link GrpcCall} for each stream of a connection, and passes it its frames. Owned by the event loop. */
 public final class GrpcConnection extends Http2FrameAdapter {
     final Http2Server http2;
     final CallOrigin origin;
     final Executor inputTurn;
     final GrpcServices.ByteCounters byteCounters;
     final ClientMemory requestMemory;
+    final ClientMemory streamMemory;
+    final SendAhead sendAhead;
     final CallDeadlines deadlines;
     private final GrpcServices services;
     private final OpenCalls openCalls;
@@ -41,6 +43,8 @@ public final class GrpcConnection extends Http2FrameAdapter {
         this.services = services;
         this.byteCounters = services.byteCounters;
         this.requestMemory = memory.of(Share.REQUESTS);
+        this.streamMemory = memory.of(Share.WATCHES);
+        this.sendAhead = new SendAhead(memory.of(Share.RESPONSES), origin.connection());
         this.deadlines = new CallDeadlines(origin.eventLoop());
         this.openCalls = new OpenCalls(memory, origin.connection());
         this.callKey = http2.connection().newKey();

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 
 /** Encodes the responses of one call, and knows whether its client is ready for more. Owned by the event loop. */
 final class ResponseSender implements StreamOutput.WriteListener {
-    /** As in gRPC's libraries, a client with so many unsent bytes is not ready. */
-    private static final int UNSENT_BYTES_MAX = 32 << 10;
+    /** The objects of a message that waits, beside its bytes. */
+    private static final int MESSAGE_HEAP_BYTES = 128;
 
     /** A small message is an array. It takes less time to encode or to compress than the request took to decode. */
     private static final int SMALL_BYTES_MAX = 8 << 10;
@@ -33,7 +33,7 @@ final class ResponseSender implements StreamOutput.WriteListener {
     private final boolean isUnary;
     private final boolean isGzipped;
     private final Runnable onReady;
-    private int unsentBytesMax = UNSENT_BYTES_MAX;
+    private boolean isFarAhead;
     private long unsentBytes;
     private boolean awaitsTurn;
 
@@ -116,7 +116,10 @@ final class ResponseSender implements StreamOutput.WriteListener {
         int sizeBytes = message.readableBytes() - TransportCall.PREFIX_BYTES;
         connection.byteCounters.sent().accept(sizeBytes);
         ByteBuf data = isGzipped && sizeBytes > 0 ? Gzip.compress(message) : message;
-        unsentBytes += data.readableBytes();
+        unsentBytes += MESSAGE_HEAP_BYTES + data.readableBytes();
+        if (!isUnary && !isReady() && unsentBytes < SendAhead.FAR_BYTES) {
+            isFarAhead = connection.sendAhead.tryGoFar();
+        }
         sendHeaders();
         output.writeData(data, false, this);
     }
@@ -124,18 +127,18 @@ final class ResponseSender implements StreamOutput.WriteListener {
     @Override
     public void onEnd(int sizeBytes, boolean isSent) {
         boolean wasReady = isReady();
-        unsentBytes -= sizeBytes;
+        unsentBytes -= MESSAGE_HEAP_BYTES + sizeBytes;
+        if (isFarAhead && unsentBytes < SendAhead.NEAR_BYTES) {
+            isFarAhead = false;
+            connection.sendAhead.comeBack();
+        }
         if (isSent && !wasReady && isReady()) {
             onReady.run();
         }
     }
 
     boolean isReady() {
-        return unsentBytes < unsentBytesMax;
-    }
-
-    void limitUnsentBytes(int sizeBytes) {
-        unsentBytesMax = sizeBytes;
+        return unsentBytes < (isFarAhead ? SendAhead.FAR_BYTES : SendAhead.NEAR_BYTES);
     }
 
     void sendStatus(Status status, StreamOutput.WriteListener listener) {

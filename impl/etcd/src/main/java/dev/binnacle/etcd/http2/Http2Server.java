@@ -37,7 +37,9 @@ import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -73,6 +75,7 @@ public final class Http2Server extends Http2ConnectionHandler {
     final FrameBuffer frames;
     final StreamTurns streamTurns;
     private final Pings pings;
+    private final Queue<Http2Stream> endedEarly = new ArrayDeque<>(1);
     private final Runnable flushIfDue = this::flushIfDue;
     private @Nullable ChannelHandlerContext context;
     private boolean isFlushDue;
@@ -109,7 +112,7 @@ public final class Http2Server extends Http2ConnectionHandler {
 
     private static Http2ConnectionDecoder newDecoder(Http2ConnectionEncoder encoder) {
         var hpack = new DefaultHttp2HeadersDecoder(true, false, HEADERS_BYTES_MAX) {
-            /** Netty's checks of single fields would refuse an empty authority, which etcd accepts. */
+            // Netty's checks of single fields would refuse an empty authority, which etcd accepts.
             @Override
             protected Http2Headers newHeaders() {
                 return new DefaultHttp2Headers(false, numberOfHeadersGuess());
@@ -168,6 +171,9 @@ public final class Http2Server extends Http2ConnectionHandler {
 
     @Override
     public void flush(ChannelHandlerContext own) {
+        while (!endedEarly.isEmpty()) {
+            reset(endedEarly.remove(), Http2Error.NO_ERROR);
+        }
         isFlushDue = false;
         super.flush(own);
         if (own.channel().isActive() && own.channel().bytesBeforeWritable() > QUEUED_BYTES_MAX) {
@@ -267,7 +273,9 @@ public final class Http2Server extends Http2ConnectionHandler {
     @Override
     protected void onConnectionError(
             ChannelHandlerContext own, boolean isOutbound, Throwable cause, @Nullable Http2Exception ofProtocol) {
-        boolean isOfClient = ofProtocol != null || cause instanceof IOException || cause instanceof DecoderException;
+        boolean isOfClient = ofProtocol == null
+                ? cause instanceof IOException || cause instanceof DecoderException
+                : ofProtocol.error() != Refusal.INTERNAL_ERROR.reset();
         LOG.atLevel(isOfClient ? Level.DEBUG : Level.ERROR)
                 .addKeyValue("remote-addr", own.channel().remoteAddress())
                 .setCause(cause)
@@ -300,12 +308,14 @@ public final class Http2Server extends Http2ConnectionHandler {
     private final class StreamEnds extends Http2ConnectionAdapter {
         /**
          * Resets a stream without an error if the member has ended it before its client, as etcd does (RFC 9113 §8.1).
-         * The client then sends no more, and neither side keeps the stream.
+         * The client then sends no more, and neither side keeps the stream. The reset leaves with the status if it can:
+         * nginx gives up a connection on which it comes later.
          */
         @Override
         public void onStreamHalfClosed(Http2Stream stream) {
-            if (stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL) { // Netty may be in the middle of its flush
-                context().executor().execute(() -> reset(stream, Http2Error.NO_ERROR));
+            if (stream.state() == Http2Stream.State.HALF_CLOSED_LOCAL) {
+                endedEarly.add(stream);
+                flushSoon();
             }
         }
 

@@ -60,11 +60,6 @@ public final class StreamingCall<R> {
         return memory.newReservation(connection(), eventLoop, () -> reset(status));
     }
 
-    /** Lowers the 32 KiB that may be unsent while the stream is still ready. */
-    public void limitUnsentBytes(int sizeBytes) {
-        serverCall.setOnReadyThreshold(sizeBytes);
-    }
-
     boolean requiresLeader() {
         return CallPreconditions.requiresLeader(headers);
     }

@@ -17,8 +17,6 @@ import java.util.function.Predicate;
 
 /** etcd's Watch service. Each gRPC stream has a watch stream of the store and a queue for its responses. */
 public final class WatchService {
-    /** What the connection may hold for a new stream without a reservation, once there are many streams. */
-    private static final int SCARCE_UNSENT_BYTES_MAX = 2 << 10;
 
     /** After so many requests, a stream lets the others use its event loop and the store. */
     static final int REQUESTS_PER_TURN = 64;
@@ -58,9 +56,7 @@ public final class WatchService {
         if (watches == null) {
             return stream.refuse(EtcdErrors.TOO_MANY_WATCHES);
         }
-        if (memory.of(Share.WATCHES).isScarce()) {
-            stream.limitUnsentBytes(SCARCE_UNSENT_BYTES_MAX);
-        }
+
         WatchResponseQueue responseQueue = new WatchResponseQueue(
                 stream, sender, metrics, memory.of(Share.EVENTS), watches, member.queuedCountMax());
         WatchStreamHandle storeStream = member.openWatchStream(responseQueue);

@@ -2,7 +2,9 @@ package dev.binnacle.etcd.http2;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.etcd.connection.SocketQueue;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -19,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class StreamOutputTest {
@@ -36,6 +39,12 @@ class StreamOutputTest {
 
     StreamOutputTest() {
         server.start(channel.pipeline(), new Http2FrameAdapter());
+    }
+
+    @AfterEach
+    void close() {
+        SocketQueue.closeNow(channel);
+        channel.releaseOutbound();
     }
 
     private StreamOutput open(int streamId) throws Http2Exception {
@@ -161,6 +170,18 @@ class StreamOutputTest {
         assertThat(written).containsExactly(true, false, false, false);
         assertThat(waiting.refCnt()).isZero();
         assertThat(connection.numActiveStreams()).isZero();
+    }
+
+    @Test
+    void the_reset_of_a_stream_that_has_ended_early_leaves_with_its_trailers() throws Http2Exception {
+        flush();
+        open(1).writeTrailers(new DefaultHttp2Headers().status("200"), (_, _) -> {});
+
+        server.flush(server.context());
+
+        ByteBuf first = channel.readOutbound();
+        assertThat(ByteBufUtil.hexDump(first)).isEqualTo("00000101050000000188" + "00000403000000000100000000");
+        first.release();
     }
 
     @Test
