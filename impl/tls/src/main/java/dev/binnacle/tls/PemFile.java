@@ -20,6 +20,7 @@ import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.asn1.x9.X9ObjectIdentifiers;
 import org.bouncycastle.cert.X509CertificateHolder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
 import org.bouncycastle.openssl.PEMKeyPair;
@@ -93,7 +94,10 @@ public final class PemFile {
         }
         PrivateKey key;
         try {
-            key = new JcaPEMKeyConverter().getPrivateKey(keys.get(0));
+            // The converter's own name, ECDSA, selects Bouncy Castle's keys once tokens have registered that provider.
+            key = new JcaPEMKeyConverter()
+                    .setAlgorithmMapping(X9ObjectIdentifiers.id_ecPublicKey, "EC")
+                    .getPrivateKey(keys.get(0));
         } catch (IOException e) {
             throw damaged("private key", e);
         }

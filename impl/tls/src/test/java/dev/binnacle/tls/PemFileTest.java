@@ -11,14 +11,17 @@ import java.nio.file.Path;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
+import java.security.Security;
 import java.security.interfaces.ECPrivateKey;
 import java.security.spec.AlgorithmParameterSpec;
 import java.security.spec.ECGenParameterSpec;
+import java.security.spec.NamedParameterSpec;
 import java.security.spec.RSAKeyGenParameterSpec;
 import java.util.List;
 import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
+import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.util.io.pem.PemObject;
 import org.bouncycastle.util.io.pem.PemWriter;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +69,22 @@ class PemFileTest {
                 + block("EC PRIVATE KEY", sec1(pair, null));
 
         assertThat(secret(file(pem).privateKey())).isEqualTo(secret(pair.getPrivate()));
+    }
+
+    @Test
+    void keys_on_curves_are_read_after_tokens_have_registered_bouncy_castle() throws Exception {
+        Security.addProvider(new BouncyCastleProvider());
+        try {
+            for (KeyPair pair : List.of(
+                    generate("EC", new ECGenParameterSpec("secp256r1")),
+                    generate("EdDSA", NamedParameterSpec.ED25519))) {
+                String pem = block("PRIVATE KEY", pair.getPrivate().getEncoded());
+
+                assertThat(file(pem).privateKey()).isEqualTo(pair.getPrivate());
+            }
+        } finally {
+            Security.removeProvider(BouncyCastleProvider.PROVIDER_NAME);
+        }
     }
 
     @Test
