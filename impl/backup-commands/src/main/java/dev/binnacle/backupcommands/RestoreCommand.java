@@ -26,12 +26,10 @@ import dev.binnacle.statemachine.storage.CopyStream;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -234,9 +232,8 @@ public final class RestoreCommand extends DataDirCommand {
         requireEmpty(dataDir.wal(), unfinished.root());
         DataDirOwner owner = new DataDirOwner(dataDir);
         try {
-            List<URI> peerUrls = DataDirRecord.urlsOfOthers(
-                    initialState.members(), initialState.identity().memberId());
-            DataDirRecord record = DataDirRecord.create(new SecureRandom(), 0, DataDirRecord.Origin.RESTORED, peerUrls);
+            var record = DataDirRecord.create(
+                    new SecureRandom(), 0, DataDirRecord.Origin.RESTORED, initialState.otherUrls());
             return SnapshotRestore.toDataDir(contents, config, initialState.members(), record, bump);
         } finally {
             owner.giveFiles();

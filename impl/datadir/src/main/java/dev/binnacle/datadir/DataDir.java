@@ -6,7 +6,11 @@ import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.statemachine.file.Mounts;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The places of a member's files: those of {@link MemberPaths}, and these.
@@ -15,6 +19,7 @@ import java.nio.file.Path;
  * ROOT/member/snap                a file where etcd needs a directory, so that etcd refuses to start here
  * ROOT/member/many-keys           tells the launcher to choose the G1 collector
  * ROOT/member/backup-timeline     the timeline of the continuous backup that the target must have
+ * ROOT/member/before-restore[-N]  a former data dir, which a rescue has set aside
  * ROOT/fixtures                   certificates of --auto-tls
  *
  * after a move from etcd:
@@ -27,6 +32,9 @@ import java.nio.file.Path;
  * @param wal {@code --wal-dir}
  */
 public record DataDir(Path root, Path wal) {
+    public static final String BEFORE_RESTORE = "before-restore";
+    public static final String UNFINISHED_MARK = "unfinished";
+
     public static DataDir of(MemberConfig config) {
         return new DataDir(config.directories().dataDir(), config.directories().walDir());
     }
@@ -66,6 +74,28 @@ public record DataDir(Path root, Path wal) {
         }
         Mounts.move(built, database());
         DurableFiles.DISK.forceDirectory(member());
+    }
+
+    /**
+     * Moves what finished rescues have set aside into {@link #member}. Scripts delete that folder before a restore, and
+     * etcdutl then demands an empty data dir. A later rescue has taken the earlier folders along, so they move first.
+     */
+    public void gatherFormerFiles() throws IOException {
+        Predicate<Path> isFormer = entry -> String.valueOf(entry.getFileName()).matches(BEFORE_RESTORE + "(-[0-9]+)?");
+        for (Path former : DirectoryTree.list(root, isFormer)) {
+            boolean isFinished =
+                    DurableFiles.exists(at(former).member()) && !DurableFiles.exists(former.resolve(UNFINISHED_MARK));
+            if (isFinished && Files.isWritable(former) && Mounts.areSame(former, member())) {
+                List<Path> folders =
+                        new ArrayList<>(DirectoryTree.list(at(former).member(), isFormer));
+                folders.add(former);
+                for (Path folder : folders) {
+                    DurableFiles.DISK.rename(folder, DirectoryTree.unusedName(member().resolve(folder.getFileName())));
+                }
+                DurableFiles.DISK.forceDirectory(member());
+                DurableFiles.DISK.forceDirectory(root);
+            }
+        }
     }
 
     /** The log of a member that was taken over from etcd. */

@@ -11,7 +11,7 @@ import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.datadir.disk.StoreFiles;
 import dev.binnacle.replication.config.StartException;
-import dev.binnacle.replication.rules.StartRules;
+import dev.binnacle.replication.rules.Action;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.MemberStorage;
@@ -123,7 +123,7 @@ class FailedCallTest {
             if (!isHealed[0]) {
                 heal(opener).close();
             }
-            assertThat(opener.look().action(false)).isEqualTo(StartRules.Action.OPEN);
+            assertThat(opener.look().action(false)).isEqualTo(Action.OPEN);
             Path member = folder.resolve("copy/member");
             assertThat(member.resolve("wal/set-aside").toFile().list())
                     .contains(folder.resolve("used/member/wal").toFile().list());

@@ -45,7 +45,7 @@ class ForcedNewClusterTest {
     private RecoveredLog force() throws StartException {
         RecoveredLog forced;
         try (WriteAheadLog wal = open()) {
-            forced = ForcedNewCluster.apply(wal, wal.recovered(), 0, List.of());
+            forced = new ForcedNewCluster(wal.recovered(), 0, List.of()).apply(wal);
         }
         try (WriteAheadLog restarted = open()) {
             RecoveredLog found = restarted.recovered();
@@ -104,7 +104,7 @@ class ForcedNewClusterTest {
                         calls.add(method.getName());
                         return method.invoke(wal, arguments);
                     });
-            ForcedNewCluster.apply(observed, wal.recovered(), 0, List.of());
+            new ForcedNewCluster(wal.recovered(), 0, List.of()).apply(observed);
         }
 
         assertThat(calls).endsWith("append", "force");

@@ -13,7 +13,7 @@ import dev.binnacle.datadir.migration.EtcdDataDir;
 import dev.binnacle.replication.config.MemberPaths;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.disk.DiskFiles;
-import dev.binnacle.replication.rules.StartRules.Action;
+import dev.binnacle.replication.rules.Action;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.Findings;

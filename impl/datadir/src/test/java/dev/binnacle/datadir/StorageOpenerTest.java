@@ -14,11 +14,11 @@ import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.replication.rules.Action;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.DataDirRecord.Stage;
 import dev.binnacle.replication.storage.DataLostException;
-import dev.binnacle.replication.storage.DataLostException.Evidence;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.MemberFiles;
 import dev.binnacle.replication.storage.MemberStorage;
@@ -134,19 +134,19 @@ class StorageOpenerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, UNUSED_FILES", "1, FILES"})
+    @CsvSource({"0, SET_ASIDE", "1, HEAL"})
     void an_interrupted_replacement_has_lost_data_only_if_a_leader_has_given_it_a_generation(
-            int generation, Evidence evidence, @TempDir Path folder) throws Exception {
+            int generation, Action action, @TempDir Path folder) throws Exception {
         MemberConfig config = firstOfTwo(folder, false);
         StorageOpener<DurableBackend> opener = openerOf(config);
         var record = new DataDirRecord(
-                5, generation, Origin.EMPTY, 0, Stage.REPLACING, 0, new TreeMap<>(), List.of(), 0, null);
+                5, generation, Origin.EMPTY, 0, Stage.REPLACING, 0, new TreeMap<>(), List.of(), Map.of());
         new StoreFiles(config).writeRecord(record.encode());
 
         assertThatThrownBy(opener::open)
                 .isInstanceOfSatisfying(
                         DataLostException.class,
-                        loss -> assertThat(loss.evidence()).isEqualTo(evidence));
+                        loss -> assertThat(loss.action()).isEqualTo(action));
     }
 
     @Test

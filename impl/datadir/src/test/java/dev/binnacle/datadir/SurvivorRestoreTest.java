@@ -16,7 +16,6 @@ import dev.binnacle.datadir.disk.StoreFiles;
 import dev.binnacle.datadir.restore.InitialRestore;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
-import dev.binnacle.replication.membership.SurvivorRestore;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.MemberStorage;
@@ -36,9 +35,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SurvivorRestoreTest {
     private static final byte[] KEY = {'k'};
@@ -60,19 +61,18 @@ class SurvivorRestoreTest {
         assertThat(opener.open()).isEmpty();
         appendUncommittedPut(opener.create(state));
         InitialRestore data = new InitialRestore(config, new SystemClock());
-        SurvivorRestore restore = data.fromSurvivor().orElseThrow();
 
-        restore.setAside();
+        data.setAsideForRescue();
         if (wasInterrupted) { // after the log has moved
             Files.move(folder.resolve("data/before-restore/member"), folder.resolve("data/member"));
         }
-        restore.resume();
+        data.resumeRescue();
         assertThat(opener.open()).isEmpty();
         opener.reserveId(List.of());
         assertThat(data.obstacle()).isEmpty();
         data.restore(
                 state.members(), Objects.requireNonNull(opener.read().record()).restored());
-        restore.resume();
+        data.resumeRescue();
 
         MemberStorage<DurableBackend> restored = opener.create(state);
         Result found = KeySpace.open(restored.backend(), StoreConfig.DEFAULT)
@@ -81,9 +81,26 @@ class SurvivorRestoreTest {
                 .result();
         restored.close();
         assertThat(((Result.Range) found).count()).isEqualTo(1);
-        assertThat(restore.isOutdated(restored, new SystemClock().wallTimeMs())).isFalse();
+        assertThat(data.rescue()
+                        .orElseThrow()
+                        .isOutdated(restored.dataDir().restoredAtMs(), restored.term(), new SystemClock().wallTimeMs()))
+                .isFalse();
         assertThat(data.obstacle().orElseThrow()).contains("which has none");
-        assertThat(folder.resolve("data/before-restore/member/kv")).isNotEmptyDirectory();
+        assertThat(folder.resolve("data/member/before-restore/member/kv")).isNotEmptyDirectory();
+        assertThat(folder.resolve("data").toFile().list()).containsExactly("member");
+    }
+
+    @Test
+    void the_folders_of_several_rescues_end_up_side_by_side_in_the_folder_member(@TempDir Path root) throws Exception {
+        Files.createDirectories(root.resolve("member"));
+        Files.createDirectories(root.resolve("before-restore-2/member/before-restore/member/kv"));
+        Files.createDirectories(root.resolve("before-restore-3/member"));
+        Files.createFile(root.resolve("before-restore-3/unfinished"));
+
+        DataDir.at(root).gatherFormerFiles();
+
+        assertThat(root.resolve("member").toFile().list()).containsOnly("before-restore", "before-restore-2");
+        assertThat(root.toFile().list()).containsOnly("member", "before-restore-3");
     }
 
     @ParameterizedTest
@@ -98,6 +115,30 @@ class SurvivorRestoreTest {
         var data = new InitialRestore(ConfigLoader.load(flags, Map.of()).config(), new SystemClock());
 
         assertThat(data.otherData().isPresent()).isEqualTo(stops);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void a_data_dir_one_folder_deeper_stops_a_founding_only_if_a_client_has_written_to_it(
+            boolean isWritten, @TempDir Path folder) throws Exception {
+        Map<String, String> flags = Map.of(
+                "name", "a",
+                "data-dir", folder.resolve("default").toString(),
+                "initial-cluster", "a=http://127.0.0.1:2380,b=http://127.0.0.1:2381");
+        MemberConfig deeper = ConfigLoader.load(flags, Map.of()).config();
+        var opener = new StorageOpener<>(deeper.replica(), new StoreFiles(deeper), new SplittableRandom(1));
+        assertThat(opener.open()).isEmpty();
+        MemberStorage<DurableBackend> storage = opener.create(InitialState.ofNewCluster(deeper.replica()));
+        if (isWritten) {
+            appendUncommittedPut(storage);
+        } else {
+            storage.close();
+        }
+        MemberConfig config = ConfigLoader.load(Map.of("data-dir", folder.toString()), Map.of())
+                .config();
+
+        assertThat(new InitialRestore(config, new SystemClock()).otherData().isPresent())
+                .isEqualTo(isWritten);
     }
 
     /** The survivor has revision 2 only with its whole log. */

@@ -12,7 +12,6 @@ import dev.binnacle.datadir.migration.EtcdGuard;
 import dev.binnacle.datadir.migration.EtcdMigration;
 import dev.binnacle.datadir.migration.EtcdReturn;
 import dev.binnacle.datadir.restore.InitialRestore;
-import dev.binnacle.replication.membership.SurvivorRestore;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.MemberFiles;
 import dev.binnacle.replication.storage.StorageOpener;
@@ -183,10 +182,9 @@ class SyncsTest {
         var opener = new StorageOpener<>(config.replica(), new StoreFiles(config), new SplittableRandom(1));
         assertThat(opener.open()).isEmpty();
         opener.create(InitialState.ofNewCluster(config.replica())).close();
-        SurvivorRestore rescue =
-                new InitialRestore(config, new SystemClock()).fromSurvivor().orElseThrow();
+        var rescue = new InitialRestore(config, new SystemClock());
 
-        assertThat(syncsOf(rescue::setAside))
+        assertThat(syncsOf(rescue::setAsideForRescue))
                 .containsSubsequence("root/before-restore", "log/before-restore", "log")
                 .endsWith("log/before-restore", "log", "root/before-restore", "root");
     }

@@ -41,6 +41,7 @@ public enum DiagnosedMetric {
     BUILD("binnacle_build_info"),
     UPTIME("binnacle_uptime_seconds"),
     MEMBERS("binnacle_cluster_member"),
+    WAITING("binnacle_member_waiting"),
     HEALING("binnacle_member_healing"),
     LAST_TERM("binnacle_log_last_term"),
     LAST_INDEX("binnacle_log_last_index"),

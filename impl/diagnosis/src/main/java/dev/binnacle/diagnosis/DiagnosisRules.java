@@ -44,7 +44,7 @@ public final class DiagnosisRules {
         List<String> gaps = gaps(cluster, after);
         return new Diagnosis(
                 cluster.members().stream()
-                        .map(member -> summaryOf(member, cluster))
+                        .map(member -> summaryOf(member, cluster, members))
                         .toList(),
                 findings,
                 Stream.concat(gaps.stream(), limits(cluster, after).stream()).toList(),
@@ -84,7 +84,9 @@ public final class DiagnosisRules {
             facts.readings().stream()
                     .filter(DiagnosisRules::waitsForData)
                     .forEach(reading -> gaps.add("The member at " + reading.endpoint()
-                            + " has lost its data, and waits for a majority of the others."));
+                            + (reading.samples().has(DiagnosedMetric.WAITING)
+                                    ? " says: " + reading.samples().label(DiagnosedMetric.WAITING, "reason") + "."
+                                    : " has lost its data, and waits for a majority of the others.")));
         }
         return gaps;
     }
@@ -153,7 +155,7 @@ public final class DiagnosisRules {
         return limits;
     }
 
-    private static MemberSummary summaryOf(ObservedMember member, ObservedCluster cluster) {
+    private static MemberSummary summaryOf(ObservedMember member, ObservedCluster cluster, MemberRules rules) {
         return new MemberSummary(
                 member.id(),
                 member.listed().name(),
@@ -162,7 +164,7 @@ public final class DiagnosisRules {
                 member.release(),
                 member.now(DiagnosedMetric.LAST_TERM),
                 member.now(DiagnosedMetric.LAST_INDEX),
-                cluster.behindCount(member),
+                rules.mayHaveOtherData(member) ? Double.NaN : cluster.behindCount(member),
                 member.syncSeconds(),
                 member.now(DiagnosedMetric.DATABASE_SIZE));
     }
@@ -171,7 +173,7 @@ public final class DiagnosisRules {
         if (!member.answers()) {
             return "no answer";
         } else if (member.isHealing()) {
-            return "healing";
+            return member.runs() || member.explanation().isEmpty() ? "healing" : "waiting";
         } else if (member.isLeader()) {
             return "leader";
         } else if (member.now(DiagnosedMetric.HAS_LEADER) != 1) {

@@ -4,10 +4,12 @@ import static dev.binnacle.diagnosis.Figures.duration;
 import static dev.binnacle.diagnosis.ObservedMember.names;
 
 import dev.binnacle.diagnosis.ClusterFacts.Contact;
+import dev.binnacle.diagnosis.ClusterFinding.Severity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Judges the process, the disk and the progress of each member. Members with the same problem are one finding. */
@@ -16,7 +18,8 @@ record MemberRules(ObservedCluster cluster, LinkRules links) {
     private static final int SYNC_COUNT_MIN = 3;
 
     List<ClusterFinding> findings() {
-        return Stream.of(down(), strangers(), hangingDisks(), healing(), pauses(), slowDisks(), lagging())
+        var absent = Stream.of(down(), strangers(), otherData(), hangingDisks(), waiting(), healing());
+        return Stream.concat(absent, Stream.of(pauses(), slowDisks(), lagging()))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -101,9 +104,41 @@ record MemberRules(ObservedCluster cluster, LinkRules links) {
                         "dmesg --level=err,warn | tail"));
     }
 
+    /** Its log is no beginning of the one that serves, and it may be the only one with the data that counts. */
+    boolean mayHaveOtherData(ObservedMember member) {
+        return member.runs()
+                && member.now(DiagnosedMetric.HAS_LEADER) != 1
+                && !member.isHealing()
+                && (!member.explanation().isEmpty()
+                        || !cluster.where(other -> other.isRefusedAt(member)).isEmpty());
+    }
+
+    private Optional<ClusterFinding> otherData() {
+        return quote(FindingKind.MEMBER_REFUSED, "the data on %s may exist nowhere else", this::mayHaveOtherData)
+                .map(finding -> finding.with(Severity.CRITICAL));
+    }
+
+    private Optional<ClusterFinding> waiting() {
+        return quote(FindingKind.MEMBER_HEALS, "no client is served on %s", member -> !member.runs());
+    }
+
+    private Optional<ClusterFinding> quote(FindingKind kind, String title, Predicate<ObservedMember> applies) {
+        return collect(
+                        cluster,
+                        kind,
+                        title,
+                        member -> applies.test(member) && !member.explanation().isEmpty()
+                                ? List.of(member.name() + " says: " + member.explanation() + ".")
+                                : List.of())
+                .map(finding -> finding.advising(
+                        "Follow what the members say. Delete no data dir before you know which member has the data that you want.",
+                        ""));
+    }
+
     private Optional<ClusterFinding> healing() {
         return collect(cluster, FindingKind.MEMBER_HEALS, "lost data is being replaced on %s", member -> {
-                    if (!member.isHealing() || !member.answers()) {
+                    boolean isQuoted = !member.runs() && !member.explanation().isEmpty();
+                    if (!member.isHealing() || !member.answers() || isQuoted) {
                         return List.of();
                     }
                     return List.of(

@@ -48,6 +48,11 @@ record ObservedMember(ListedMember listed, boolean isHealing, Reading before, Re
         return !after.memberId().isEmpty();
     }
 
+    /** Why it waits, in the words of its log and its health checks; empty if it does not say so. */
+    String explanation() {
+        return after.samples().label(DiagnosedMetric.WAITING, "reason");
+    }
+
     /** Whether it has shown its metrics, and not only its status. */
     boolean hasMetrics() {
         return after.samples().has(DiagnosedMetric.SYNC_COUNT);

@@ -142,6 +142,17 @@ class DiagnosisRulesTest {
     }
 
     @Test
+    void a_member_that_may_have_the_only_copy_is_quoted_and_not_shown_as_behind() {
+        cluster.set(3, "etcd_server_has_leader", 0)
+                .set(3, "etcd_server_proposals_applied_total", 13)
+                .set(3, "binnacle_member_waiting{reason=\"member 1 is refused\"}", 1);
+
+        assertThat(first().severity()).isEqualTo(ClusterFinding.Severity.CRITICAL);
+        assertThat(first().evidence()).containsExactly("m3 says: member 1 is refused.");
+        assertThat(cluster.diagnose().members().get(2).behindCount()).isNaN();
+    }
+
+    @Test
     void a_member_whose_log_is_current_but_whose_store_is_not_lags() {
         cluster.set(2, "etcd_server_proposals_applied_total", 50, 60);
 

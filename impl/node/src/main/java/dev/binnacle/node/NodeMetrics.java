@@ -9,8 +9,10 @@ import dev.binnacle.replication.peer.PeerMetrics;
 import dev.binnacle.statemachine.metrics.MetricFactory;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Registers the metrics of a member that belong to no feature. */
 final class NodeMetrics {
@@ -25,7 +27,8 @@ final class NodeMetrics {
 
     static void register(NodeContext node, MembershipRequests membership) {
         NodeMetrics metrics = new NodeMetrics(node.registry());
-        metrics.registerCondition(node.condition()::isHealing, node.condition()::isDiskHanging);
+        metrics.registerCondition(
+                node.condition()::isHealing, node.condition()::isDiskHanging, node.condition()::dispute);
         metrics.registerFeatures(node.config().featureGates());
         metrics.labelled(
                 "etcd_server_learner_promote_failures",
@@ -70,7 +73,14 @@ final class NodeMetrics {
                 .register(registry);
     }
 
-    void registerCondition(BooleanSupplier isHealing, BooleanSupplier isDiskHanging) {
+    void registerCondition(BooleanSupplier isHealing, BooleanSupplier isDiskHanging, Supplier<String> waits) {
+        labelled(
+                "binnacle_member_waiting",
+                "Exists while this member waits, and says why.",
+                gauge -> Optional.of(waits.get())
+                        .filter(words -> !words.isEmpty())
+                        .ifPresent(words -> gauge.call(1, words)),
+                "reason");
         factory.gauge(
                 "binnacle_member_healing",
                 "Whether this member has lost its data and is not yet whole again.",

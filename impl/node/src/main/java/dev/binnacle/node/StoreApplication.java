@@ -81,7 +81,7 @@ public final class StoreApplication implements Application<DurableBackend> {
     @Override
     public ClientPort openWaitingPort(Supplier<String> reason) throws StartException {
         PrometheusRegistry registry = new PrometheusRegistry();
-        new NodeMetrics(registry).registerCondition(() -> true, () -> false);
+        new NodeMetrics(registry).registerCondition(() -> true, () -> false, reason);
         return environment.network().openWaitingPort(reason, registry);
     }
 }

@@ -21,6 +21,7 @@ import dev.binnacle.replication.storage.ClusterIds;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.wal.format.WalIdentity;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +33,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** What a member does when it has lost data. */
 class MemberHealingTest {
     private static final ClusterMembers CLUSTER = new ClusterMembers(
-            9, Members.voters(1, 2, 3), 0, new PeerRpcCodec.Sender(2, ClusterIds.ofToken("etcd-cluster"), Map.of()));
+            9,
+            Members.voters(1, 2, 3),
+            0,
+            new PeerRpcCodec.Sender(2, ClusterIds.ofToken("etcd-cluster"), Map.of(), null));
 
     @RegisterExtension
     final LogLines log = new LogLines(Member.class);
@@ -92,7 +96,31 @@ class MemberHealingTest {
         assertThat(member.environment.clientPorts).hasSize(2).noneMatch(port -> port.acceptsCalls);
         assertThat(member.clientPort().hindrance.get()).contains("receives it again from the leader");
         assertThat(member.events).containsExactly("started");
-        assertThat(log.take()).isEmpty();
+        assertThat(log.take()).noneMatch(line -> line.contains("timed out") || line.startsWith("ERROR"));
+    }
+
+    @Test
+    void a_forced_member_yields_to_its_former_majority_remembers_that_and_serves_when_it_is_gone() throws Exception {
+        FakeEnvironment forced = new FakeEnvironment(MemberFlags.initialCluster(1, 2, 3), "force-new-cluster=true");
+        StartedMember member = StartedMember.among(1, 2, 3).restartIn(forced);
+        forced.peerClient.takeRequests().forEach(SentRequest::lose);
+        member.clock.settle();
+
+        long senderId = 2;
+        for (SentRequest request : forced.peerClient.takeRequests()) {
+            var sender = new PeerRpcCodec.Sender(senderId++, 0, Map.of(), null);
+            request.answer(PeerRpcCodec.MEMBERS, new ClusterMembers(9, CLUSTER.members(), 0, sender));
+        }
+        member.clock.settle();
+
+        assertThat(forced.waitingPorts.getLast().hindrance.get()).contains("runs with a majority");
+        assertThat(new String(member.files.readRecord().orElseThrow(), StandardCharsets.UTF_8))
+                .contains("force-flag yes", "doubted yes");
+        for (int round = 0; round < 4; round++) {
+            forced.peerClient.takeRequests().forEach(SentRequest::lose);
+            member.clock.advanceMs(250);
+        }
+        assertThat(member.events).contains("ready");
     }
 
     @Test
@@ -189,6 +217,8 @@ class MemberHealingTest {
         StartedMember member = new StartedMember(new FakeEnvironment(MemberFlags.initialCluster(1, 2)));
         FakeTransport client = member.environment.peerClient;
         client.takeRequest().answer(PeerRpcCodec.MEMBERS, CLUSTER);
+        member.clock.settle();
+        client.takeRequest().lose(); // to m3, of which the answer has told
         member.clock.settle();
         assertThat(member.environment.waitingPorts).hasSize(1);
 

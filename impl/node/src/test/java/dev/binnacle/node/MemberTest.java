@@ -19,9 +19,9 @@ import dev.binnacle.replication.fake.Members;
 import dev.binnacle.replication.fake.Outcome;
 import dev.binnacle.replication.fake.Scrape;
 import dev.binnacle.replication.membership.InitialData;
-import dev.binnacle.replication.membership.SurvivorRestore;
 import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.replication.rules.Rescue;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.StorageOpener;
 import dev.binnacle.statemachine.request.RequestFailure;
@@ -63,7 +63,8 @@ class MemberTest {
         assertThat(member.clientPort().acceptsCalls).isTrue();
         assertThat(api.leaderId()).isEqualTo(api.memberId());
         assertThat(member.environment.monitored).hasSize(1);
-        assertThat(log.take()).containsExactly("INFO ready to serve client requests");
+        assertThat(log.take())
+                .containsExactly("INFO this member is founding a new cluster", "INFO ready to serve client requests");
         member.clock.advanceMs(4_000);
         assertThat(member.files.log().calls).contains("verify");
         assertThat(Scrape.valueOf(member.clientPort().registry, "binnacle_member_healing"))
@@ -81,7 +82,7 @@ class MemberTest {
         member.clock.advanceMs(1);
 
         assertThat(member.events).containsExactly("started", "ready");
-        assertThat(log.take()).first().asString().startsWith("WARN timed out waiting for the cluster");
+        assertThat(log.take()).element(1).asString().startsWith("WARN timed out waiting for the cluster");
     }
 
     @Test
@@ -339,7 +340,7 @@ class MemberTest {
     @ValueSource(booleans = {false, true})
     void a_survivor_whose_database_is_damaged_sets_nothing_aside(boolean isDamaged) {
         FakeEnvironment next = new FakeEnvironment("initial-cluster-state=auto");
-        var order = new Rescue(
+        var order = new RescueFlag(
                 next.config.replica().cluster().memberName(),
                 Instant.ofEpochMilli(next.clock.wallTimeMs()),
                 next.files);
@@ -355,19 +356,15 @@ class MemberTest {
         assertThat(next.files.setAsideCount).isEqualTo(isDamaged ? 0 : 1);
     }
 
-    private record Rescue(String survivorName, Instant decidedAt, FakeFiles files)
-            implements InitialData, SurvivorRestore {
+    private record RescueFlag(String survivorName, Instant decidedAt, FakeFiles files) implements InitialData {
         @Override
-        public Optional<SurvivorRestore> fromSurvivor() {
-            return Optional.of(this);
+        public Optional<Rescue> rescue() {
+            return Optional.of(new Rescue(survivorName, decidedAt.toEpochMilli()));
         }
 
         @Override
-        public void setAside() {
+        public void setAsideForRescue() {
             files.setAside(true);
         }
-
-        @Override
-        public void resume() {}
     }
 }

@@ -1,20 +1,26 @@
 package dev.binnacle.replication;
 
-import dev.binnacle.raft.Invariant;
+import dev.binnacle.replication.Steps.FirstStep;
+import dev.binnacle.replication.Steps.Step;
 import dev.binnacle.replication.config.ClusterState;
+import dev.binnacle.replication.config.PeerAddresses;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.healing.Callers;
 import dev.binnacle.replication.healing.ClientWrites;
-import dev.binnacle.replication.healing.LoneWatch;
-import dev.binnacle.replication.healing.ReplacementRequest;
 import dev.binnacle.replication.lineage.LogPosition;
-import dev.binnacle.replication.membership.Bootstrap;
-import dev.binnacle.replication.membership.ForceCheck;
-import dev.binnacle.replication.membership.SurvivorRestore;
-import dev.binnacle.replication.peer.PeerClient;
-import dev.binnacle.replication.rules.LoneRules;
-import dev.binnacle.replication.rules.StartRules;
+import dev.binnacle.replication.membership.InitialData;
+import dev.binnacle.replication.rules.Action;
+import dev.binnacle.replication.rules.Rescue;
+import dev.binnacle.replication.rules.ServingRules.Order;
+import dev.binnacle.replication.rules.ServingRules.Stake;
+import dev.binnacle.replication.runtime.Clock;
 import dev.binnacle.replication.runtime.Worker;
+import dev.binnacle.replication.serving.Own;
+import dev.binnacle.replication.serving.Situation;
+import dev.binnacle.replication.serving.Survey;
+import dev.binnacle.replication.serving.Verdict;
+import dev.binnacle.replication.storage.DataDirRecord.Note;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.replication.storage.InitialState;
@@ -22,38 +28,39 @@ import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.replication.storage.StorageOpener;
 import dev.binnacle.statemachine.members.RestoreClock;
 import dev.binnacle.statemachine.metrics.MetricFactory;
-import dev.binnacle.statemachine.storage.BackendException;
 import dev.binnacle.statemachine.storage.DurableState;
 import dev.binnacle.statemachine.storage.ReopeningNeededException;
-import dev.binnacle.wal.format.WalException;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
- * The life of a member: it opens its files or finds its cluster, runs a {@link MemberRun}, and stops it. If it has lost
- * data, at its start or later, it gets a new generation from the leader and runs again on empty files. All of that
- * happens on one worker, which never waits for another thread; the public methods may be called on any thread.
+ * The life of a member: it opens its files, asks its peers where the rules need that, carries out their {@link Verdict},
+ * and runs a {@link MemberRun}. If it loses data, it gets a new generation from the leader and runs again on empty files.
+ * All of that happens on one worker, which never waits for another thread; the public methods may be called on any.
  */
 public final class Member<D extends DurableState> {
     private static final Logger LOG = LoggerFactory.getLogger(Member.class);
     private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(5);
-    private static final Duration LOOK_INTERVAL = Duration.ofSeconds(1);
+    private static final Duration NAME_TIMEOUT = Duration.ofSeconds(30);
 
-    /** An error of the disk that lasts longer ends the process, so that its supervisor shows it. */
-    private static final Duration FAILING_MAX = Duration.ofSeconds(15);
+    /** A healing that the leader grants within this time needs no advice in the log. */
+    private static final Duration QUIET_HEALING = Duration.ofSeconds(5);
+
+    /** Former peers that run call every 100 ms. The rest of the start of a process takes longer than this. */
+    private static final Duration LISTENING = Duration.ofMillis(150);
 
     /** Only opening the files shows whether damage inside them has passed. Each time, the delay doubles. */
     private static final Duration REOPEN_DELAY_MIN = Duration.ofSeconds(10);
@@ -64,34 +71,29 @@ public final class Member<D extends DurableState> {
     private final ReplicaEnvironment<D> environment;
     private final Application<D> application;
     private final Listener listener;
+    private final Clock clock;
     private final Worker worker;
-    private final PeerClient peerClient;
     private final StorageOpener<D> opener;
-    private final RescueState rescue;
+    private final InitialData data;
+    private final PeerAddresses addresses;
+    private final Steps steps;
+    private final WaitingPorts ports;
+    private final Callers callers = new Callers();
     private final CompletableFuture<Termination> termination = new CompletableFuture<>();
 
     // owned by the worker
-    private Phase phase = new Phase(State.OPENING);
-    private CompletionStage<?> closed = CompletableFuture.completedFuture(null); // all earlier phases
+    private @Nullable MemberRun run;
+    private @Nullable Survey survey;
+    private FirstStep onServe = () -> {}; // the next step of a run, which needs a verdict
+    private CompletionStage<?> closed = CompletableFuture.completedFuture(null); // all that it has left
+    private long leftNs;
     private long runningId; // of the data dir of the newest run; 0 if there was none
     private Duration reopenDelay = REOPEN_DELAY_MIN;
-    private List<URI> witnesses = List.of(); // for which it has set its files aside
+    private boolean isFollowing; // while this survivor runs with the data that is still to be rescued
+    private @Nullable DataLostException conflict; // why that would cost it data
+    private boolean isForceDue;
     private boolean hasStarted;
-
-    /** One stay in a state. Its steps do not run after it has ended. */
-    private static final class Phase {
-        final State state;
-        Closing closing = isGraceful -> CompletableFuture.completedFuture(null);
-
-        Phase(State state) {
-            this.state = state;
-        }
-    }
-
-    /** Closes what a phase has opened. */
-    private interface Closing {
-        CompletionStage<?> begin(boolean isGraceful);
-    }
+    private boolean hasEnded;
 
     /** Called on the member's worker. */
     public interface Listener {
@@ -112,20 +114,23 @@ public final class Member<D extends DurableState> {
         this.environment = environment;
         this.application = application;
         this.listener = listener;
-        this.worker = new Worker(environment.scheduler().newExecutor("member"), this::onFailure);
-        this.opener =
-                new StorageOpener<>(config, environment.files(), environment.random(), environment.clock()::wallTimeMs);
-        this.rescue =
-                new RescueState(config, environment.initialData().fromSurvivor().orElse(null), environment.clock());
-        this.peerClient = new PeerClient(
-                environment.network()::openPeerClient, environment.network().addresses(), worker);
+        this.clock = environment.clock();
+        this.worker = new Worker(
+                environment.scheduler().newExecutor("member"), failure -> end(Termination.ofFailure(failure), false));
+        this.opener = new StorageOpener<>(config, environment.files(), environment.random(), clock::wallTimeMs);
+        this.data = environment.initialData();
+        this.addresses = environment.network().addresses();
+        this.isForceDue = config.storage().forcesNewCluster();
+        Consumer<Throwable> onFailure = failure -> healOrEnd(Termination.ofStart(failure), false);
+        this.steps = new Steps(worker, clock, () -> run != null, opener::explain, onFailure);
+        this.ports = new WaitingPorts(application, environment);
     }
 
     /** Returns at once. If the member cannot start, {@link #termination} says why. */
     public static <D extends DurableState> Member<D> start(
             ReplicaConfig config, ReplicaEnvironment<D> environment, Application<D> application, Listener listener) {
         Member<D> member = new Member<>(config, environment, application, listener);
-        member.worker.execute(() -> member.attempt(member::checkForce));
+        member.worker.execute(() -> member.steps.attempt(member::checkForce));
         return member;
     }
 
@@ -145,247 +150,322 @@ public final class Member<D extends DurableState> {
     }
 
     /**
-     * The only method that changes the state. The result completes when all that earlier states have opened is closed.
+     * Ends what the member does now: its steps, its survey, its ports and its run. Completes when all is closed.
      *
      * @param isGraceful whether a running member transfers leadership first, and lets its calls end
      */
-    private CompletionStage<?> enter(State next, boolean isGraceful) {
-        Phase left = phase;
-        Invariant.check(next.mayFollow(left.state), "the state " + next + " may follow " + left.state);
-        phase = new Phase(next);
-        peerClient.close();
-        closed = closed.thenCompose(done -> left.closing.begin(isGraceful));
+    private CompletionStage<?> leave(boolean isGraceful) {
+        MemberRun left = run;
+        run = null;
+        leftNs = clock.nowNs();
+        steps.cancel();
+        if (survey != null) {
+            survey.close();
+            survey = null;
+        }
+        CompletionStage<?> waiting = ports.close();
+        closed = closed.thenCompose(done -> waiting)
+                .thenCompose(
+                        done -> left == null ? CompletableFuture.completedFuture(null) : left.stop(worker, isGraceful));
         return closed;
     }
 
-    // ---- start
+    private void leaveFor(FirstStep next) {
+        steps.then(leave(false), done -> next.run());
+    }
+
+    // ---- from the files to a situation
 
     private void openAgain() {
-        then(enter(State.OPENING, false), done -> checkForce());
+        leaveFor(this::checkForce);
     }
 
     private void checkForce() throws IOException, StartException {
-        if (!opener.forcesNewCluster()) {
+        opener.setForcesNewCluster(false);
+        if (!isForceDue) {
             open();
             return;
         }
         environment.files().prepare(); // the files of etcd get their record only now
-        ForceCheck check = new ForceCheck(config, opener.read(), peerClient.addresses());
-        then(peerClient.askForMembers(check.urlsToAsk(), PUBLISH_TIMEOUT, true), answers -> {
-            opener.setForcesNewCluster(false);
-            opener.setForcesNewCluster(check.allowsForce(
-                    answers, environment.initialData(), () -> opener.open().map(this::positionOf)));
-            attempt(this::open);
-        });
+        Findings files = opener.read();
+        boolean isAlone = files.record() != null && files.record().peerUrls().isEmpty();
+        LogPosition position = isAlone || files.action(false) != Action.OPEN
+                ? null
+                : opener.open().map(storage -> positionOf(storage, false)).orElse(null);
+        decide(Situation.forced(own(config, files), position));
     }
 
-    /** Closes the files. */
-    private LogPosition positionOf(MemberStorage<D> storage) {
-        try {
+    /** Closes the files. A survivor reads all its data, and so finds damage before the others give way. */
+    private LogPosition positionOf(MemberStorage<D> storage, boolean isSurvivor) {
+        try (storage) {
+            var _ = isSurvivor ? storage.backend().contentHash() : 0;
             var unserved = application.open(storage.backend(), new MetricFactory(new PrometheusRegistry()));
             return ClientWrites.positionOf(storage, unserved.machine(), environment.lineageFile());
-        } finally {
-            storage.close();
         }
     }
 
     private void open() throws IOException, StartException {
-        SurvivorRestore restore = rescue.order();
-        if (restore != null) {
-            rescue.requireNoForce(opener.look());
-            restore.resume();
+        if (config.storage().forcesNewCluster() && data.isRescueDue(opener.look(), clock.wallTimeMs())) {
+            throw new StartException(
+                    "--initial-restore=member:NAME and --force-new-cluster exclude each other; give one of them");
         }
-        Optional<MemberStorage<D>> storage = opener.open();
-        boolean isOutdated = storage.isPresent()
-                && restore != null
-                && restore.isOutdated(storage.get(), environment.clock().wallTimeMs());
-        if (isOutdated && !rescue.isFollowing()) {
-            setOutdatedDataAside(storage.get(), Objects.requireNonNull(restore));
-        } else if (storage.isPresent()) {
-            if (restore != null && !isOutdated) {
-                LOG.info(
-                        "--initial-restore has no effect, because this data was restored after the time that it names");
-                rescue.endFollowing();
-            }
-            run(storage.get());
+        data.resumeRescue();
+        MemberStorage<D> storage = opener.open().orElse(null);
+        Rescue rescue = data.rescue().orElse(null);
+        InitialState stored = storage == null ? opener.storedIdentity(addresses).orElse(null) : null;
+        if (stored != null) {
+            run(opener.create(stored));
+        } else if (storage == null) {
+            steps.then(environment.network().discoverMembers(), this::findCluster);
+        } else if (rescue == null) {
+            run(storage);
+        } else if (!rescue.isOutdated(storage.dataDir().restoredAtMs(), storage.term(), clock.wallTimeMs())) {
+            LOG.info("--initial-restore has no effect, because this data was restored after the time that it names");
+            isFollowing = false;
+            run(storage);
+        } else if (isFollowing) {
+            run(storage);
         } else {
-            Optional<InitialState> stored = opener.storedIdentity(peerClient.addresses());
-            if (stored.isPresent()) {
-                run(opener.create(stored.get()));
-            } else {
-                then(environment.network().discoverMembers(), this::findCluster);
-            }
+            LogPosition position = positionOf(
+                    storage, rescue.survivorName().equals(config.cluster().memberName()));
+            awaitName(config, clock.nowNs(), own -> decide(Situation.rescued(own, position, conflict)));
         }
-    }
-
-    private void setOutdatedDataAside(MemberStorage<D> storage, SurvivorRestore restore)
-            throws IOException, StartException {
-        try {
-            if (restore.names(config)) {
-                var _ = storage.backend().contentHash(); // finds damage before the others give way
-            }
-        } catch (RuntimeException e) {
-            storage.close();
-            throw e;
-        }
-        LogPosition position = positionOf(storage);
-        bootstrap(
-                config,
-                search -> search.awaitTurn(environment.initialData(), position, rescue.conflict(), rescue::follow),
-                turn -> {
-                    if (turn.isPresent()) {
-                        restore.setAside();
-                    }
-                    attempt(this::open);
-                });
-    }
-
-    private void resumeRescueWhenAlone() {
-        then(peerClient.askForMembers(rescue.followed().otherUrls(), PUBLISH_TIMEOUT, true), answers -> {
-            if (rescue.followed().participants(answers).clusters().isEmpty()) {
-                rescue.endFollowing();
-                openAgain();
-            } else {
-                then(worker.sleep(LOOK_INTERVAL), slept -> resumeRescueWhenAlone());
-            }
-        });
     }
 
     private void findCluster(ReplicaConfig found) throws IOException, StartException {
         if (found.cluster().state() == ClusterState.AUTO) {
             opener.reserveId(found.cluster().otherUrls());
         }
-        bootstrap(found, search -> search.findCluster(environment.initialData(), witnesses), state -> {
-            if (state.isPresent()) {
-                run(opener.create(state.get()));
-            } else {
-                open();
-            }
-        });
+        awaitName(found, clock.nowNs(), own -> decide(Situation.withoutEntries(own)));
     }
 
-    /** A supervisor would only start a removed member again. With the state auto, it waits until it is added again. */
-    private void awaitAddition() throws IOException, StartException {
-        bootstrap(config, Bootstrap::awaitAddition, state -> {
-            if (state.isPresent()) {
-                LOG.info("this member was added again; it sets its former files aside, and joins under its new id");
-                then(enter(State.REPLACING, false), done -> run(opener.replace(state.get(), 0)));
-            } else {
+    private void awaitName(ReplicaConfig flags, long sinceNs, Step<Own> next) throws IOException, StartException {
+        Own own = own(flags, opener.read());
+        Optional<String> missing = own.missingName(clock.nowNs() - sinceNs >= NAME_TIMEOUT.toNanos());
+        if (missing.isPresent()) {
+            ports.tell(missing.get(), Level.WARN);
+            steps.soon(() -> awaitName(flags, sinceNs, next));
+        } else {
+            next.run(own);
+        }
+    }
+
+    private Own own(ReplicaConfig flags, Findings files) {
+        return new Own(flags, files, addresses, data, clock);
+    }
+
+    // ---- from a situation to an action
+
+    /** For a member that does not run. */
+    private void decide(Situation situation) {
+        watchFiles(situation, situation.own().files, clock.nowNs() + reopenDelay.toNanos());
+        survey(() -> situation).beginRound();
+    }
+
+    /** A majority runs, so a flag has no effect for now. Or the majority that a lone member has waited for is gone. */
+    private void serveWithFiles(Verdict verdict) {
+        if (verdict.situation().order() == Order.FORCE) {
+            LOG.warn("{}", verdict.explanation());
+        }
+        isForceDue = false;
+        isFollowing = verdict.situation().order() == Order.SURVIVE;
+        openAgain();
+    }
+
+    private Survey survey(Supplier<Situation> situation) {
+        Consumer<Verdict> actor = verdict -> steps.attempt(() -> act(verdict));
+        survey = new Survey(situation, callers, environment.network()::openPeerClient, worker, actor);
+        return survey;
+    }
+
+    private void act(Verdict verdict) throws IOException, StartException {
+        Situation situation = verdict.situation();
+        switch (verdict.action()) {
+            case SERVE, DISMISS -> {
+                if (run == null) {
+                    serveWithFiles(verdict);
+                    return;
+                }
+                run.dismiss(verdict.dismissedIds());
+                FirstStep next = onServe;
+                onServe = () -> {};
+                next.run();
+            }
+            case WAIT, YIELD -> await(verdict);
+            case FOUND, JOIN -> begin(verdict);
+            case HEAL -> askForData(verdict);
+            case SET_ASIDE -> setAside(verdict);
+            case FORCE -> {
+                opener.setForcesNewCluster(true);
+                leaveFor(this::open);
+            }
+            case STOP ->
+                leaveFor(() -> {
+                    LOG.error("{}", verdict.explanation());
+                    opener.note(Note.RIVAL, verdict.witness().toString());
+                    openAgain();
+                });
+            case REOPEN -> {
+                LOG.warn("the members that it has relied on have changed or are off, so this member begins again");
+                isFollowing &= situation.hasLost();
+                callers.add(verdict.witnesses());
                 openAgain();
             }
-        });
+            case EXIT -> {
+                if (!situation.hasLost()) {
+                    throw new StartException(verdict.explanation());
+                }
+                Termination.Kind kind = hasStarted ? Termination.Kind.FAILED_RUN : Termination.Kind.FAILED_START;
+                end(new Termination(kind, verdict.explanation(), situation.loss()), false);
+            }
+            default -> throw new IllegalStateException("no survey ends with " + verdict.action());
+        }
     }
 
-    private void bootstrap(
-            ReplicaConfig found,
-            Function<Bootstrap, CompletableFuture<Optional<InitialState>>> goal,
-            Step<Optional<InitialState>> next)
-            throws IOException, StartException {
-        Findings files = opener.read();
-        WaitingPorts ports = new WaitingPorts(application, environment.network());
-        Bootstrap search = new Bootstrap(found, files, peerClient, worker, environment.clock(), ports);
-        phase.closing = isGraceful -> {
-            search.cancel();
-            return ports.close();
-        };
-        CompletableFuture<Optional<InitialState>> result = goal.apply(search);
-        cancelOnOtherFiles(search, result, files.id());
-        then(result.thenCompose(state -> ports.close().thenApply(done -> state)), next);
-    }
+    private void await(Verdict verdict) throws StartException {
+        if (run == null) {
+            ports.answerPeers(verdict, callers);
+            ports.tell(verdict.explanation(), verdict.action() == Action.WAIT ? Level.WARN : Level.ERROR);
 
-    /** A volume may be mounted late, and an operator may restore or empty the data dir of a member that waits. */
-    private void cancelOnOtherFiles(Bootstrap search, CompletableFuture<?> result, long dataDirId) {
-        if (result.isDone()) {
             return;
         }
-        then(worker.sleep(LOOK_INTERVAL), slept -> {
-            Findings now = opener.look();
-            if (now.action(false) != StartRules.Action.TRY_AGAIN && now.id() != dataDirId) {
-                search.cancel();
+        leaveFor(() -> {
+            if (verdict.action() == Action.YIELD) {
+                opener.note(Note.DOUBTED, "yes");
             }
-            cancelOnOtherFiles(search, result, dataDirId);
+            ports.tell(verdict.explanation(), Level.ERROR);
+            callers.add(verdict.witnesses());
+            decide(verdict.situation());
         });
     }
+
+    private void begin(Verdict verdict) throws StartException {
+        InitialState state = verdict.state();
+        if (verdict.restores()) {
+            ports.answerPeers(verdict, callers);
+            ports.tell(verdict.explanation(), Level.WARN);
+            if (verdict.restore()) {
+                leaveFor(this::open);
+            }
+        } else if (verdict.situation().stake() == Stake.REMOVED) {
+            LOG.info("this member was added again; it sets its former files aside, and joins under its new id");
+            leaveFor(() -> run(opener.replace(state, 0)));
+        } else {
+            LOG.info("this member is {} cluster", verdict.action() == Action.FOUND ? "founding a new" : "joining its");
+            leaveFor(() -> run(opener.create(state)));
+        }
+    }
+
+    /** A lone member stops first, so that no client can write any more, and keeps a write that has come just before. */
+    private void setAside(Verdict verdict) {
+        MemberRun lone = run;
+        callers.add(verdict.witnesses());
+        leaveFor(() -> {
+            if (lone == null) {
+                data.setAsideForRescue();
+                leaveFor(this::open);
+            } else if (lone.hasWrites()) {
+                openAgain();
+            } else {
+                startEmpty(verdict.explanation());
+            }
+        });
+    }
+
+    private void startEmpty(String finding) throws IOException, StartException {
+        LOG.warn("{}; no client has written to this member, so it looks for its cluster again", finding);
+        opener.setAside(0, 0, config.cluster().otherUrls());
+        openAgain();
+    }
+
+    /** A volume may be mounted late or come back, and an operator may restore or empty the data dir meanwhile. */
+    private void watchFiles(Situation situation, Findings before, long reopenNs) {
+        DataLostException loss = situation.hasLost() ? situation.loss() : null;
+        // The other members object to the data dir of the last run, or to an empty one.
+        long formerId = loss == null || loss.isOfFiles() || runningId == 0
+                ? situation.own().files.id()
+                : runningId;
+        steps.soon(() -> {
+            Findings now = opener.look();
+            boolean mayBeBack = loss != null && loss.isOfFiles();
+            boolean isDue = loss != null && clock.nowNs() - reopenNs >= 0;
+            boolean isUsable = loss == null ? now.action(false) != Action.TRY_AGAIN : now.canStart();
+            if (isUsable && (now.id() != formerId || (mayBeBack && (isDue || !now.equals(before))))) {
+                LOG.info("the files of this member may be usable again, so it opens them");
+                reopenDelay = Collections.min(List.of(reopenDelay.multipliedBy(isDue ? 2 : 1), REOPEN_DELAY_MAX));
+                openAgain();
+            } else {
+                watchFiles(situation, now, reopenNs);
+            }
+        });
+    }
+
+    // ---- a run
 
     private void run(MemberStorage<D> found) throws IOException, StartException {
-        URI rival = found.dataDir().rival();
-        if (rival != null) {
-            found.close();
-            waitForOperator(LoneWatch.waitingFor(rival));
-            return;
-        }
-        SurvivorRestore restore = rescue.order();
-        MemberStorage<D> opened = restore == null || rescue.isFollowing()
-                ? found
-                : opener.underOrder(found, restore.decidedAt().toEpochMilli());
         // A term from the clock would date the data of a following survivor after the order, and so end its rescue.
-        MemberStorage<D> storage = opened.backend().needsUnusedTerm() && !rescue.isFollowing()
-                ? opened.withTermAtLeast(RestoreClock.termAt(environment.clock().wallTimeMs()))
-                : opened;
+        long term = found.backend().needsUnusedTerm() && !isFollowing ? RestoreClock.termAt(clock.wallTimeMs()) : 0;
+        MemberStorage<D> storage = opener.prepareRun(found, isFollowing ? 0 : data.rescuedAtMs(), term);
+        isForceDue = false; // in a later run, the flag would remove the members added since
+        opener.setForcesNewCluster(false);
         runningId = storage.dataDir().id();
         MemberRun started = MemberRun.assemble(config, environment, application, storage);
-        LoneWatch watch = started.newLoneWatch(storage, opener.takeForce(), peerClient, worker);
-        enter(State.RUNNING, false);
-        phase.closing = isGraceful -> {
-            watch.close();
-            return started.stop(worker, isGraceful);
-        };
-        then(started.failure(), this::onNodeFailure);
-        then(watch.objection(), objection -> then(enter(State.WAITING, false), done -> giveWay(objection, watch)));
-        if (rescue.isFollowing()) {
+        run = started;
+        steps.then(started.failure(), this::onNodeFailure);
+        Own own = own(config, Findings.of(storage.dataDir(), storage.identity()));
+        Supplier<Situation> lone = isFollowing ? null : started.asLoneMember(own, storage, callers);
+        onServe = () -> steps.then(started.prepare(), done -> steps.then(started.connect(), any -> lead(started)));
+        act(Verdict.ofFiles(lone == null ? Situation.of(own, Stake.SHARED) : lone.get()));
+        if (isFollowing) {
             started.keepClientWrites();
-            LOG.warn(
-                    "the other members still serve, so this survivor runs with them until they have --initial-restore too, or have stopped");
-            resumeRescueWhenAlone();
+            LOG.warn("the other members still serve, so this survivor runs with them until they have"
+                    + " --initial-restore too, or have stopped");
+            survey(() -> Situation.of(own, Stake.FOLLOWING)).beginRound();
+        } else if (lone != null && run != null) {
+            survey(lone);
         }
-        then(
-                watch.checkFlags().thenCompose(done -> started.prepare()),
-                prepared ->
-                        then(started.connect().thenComposeAsync(done -> watch.askListedMembers(), worker), checked -> {
-                            started.start();
-                            if (!hasStarted) {
-                                hasStarted = true;
-                                listener.onStarted(started.isRejoining());
-                            }
-                            then(
-                                    worker.await(started.ready(), PUBLISH_TIMEOUT),
-                                    isPublished -> serve(started, watch, isPublished));
-                        }));
     }
 
-    /** The run has stopped, so no client can write any more. */
-    private void giveWay(LoneWatch.Objection objection, LoneWatch watch) throws IOException, StartException {
-        witnesses = objection.witnesses();
-        LoneRules.Action action = watch.actionOn(objection);
-        if (action == LoneRules.Action.START_EMPTY) {
-            heal(
-                    new DataLostException(DataLostException.Evidence.UNUSED_FILES, objection.finding(), witnesses),
-                    Termination.Kind.FAILED_START);
-        } else if (action == LoneRules.Action.GO_ON) {
-            openAgain();
-        } else if (witnesses.isEmpty()) {
-            waitForOperator(objection.finding());
-        } else {
-            opener.storeRival(witnesses.get(0));
-            waitForOperator(LoneWatch.waitingFor(witnesses.get(0)));
-        }
+    /** The peer port is open by now. So of two lone members that start together, at least one finds the other. */
+    private void lead(MemberRun started) throws IOException, StartException {
+        CompletableFuture<?> listened = worker.sleep(survey == null ? Duration.ZERO : LISTENING);
+        unlessRivalled(() -> {
+            started.start();
+            if (!hasStarted) {
+                hasStarted = true;
+                listener.onStarted(started.isRejoining());
+            }
+            var published = listened.thenCompose(done -> worker.await(started.ready(), PUBLISH_TIMEOUT));
+            steps.then(published, isPublished -> serve(started, isPublished));
+        });
     }
 
     /**
      * A member without a leader accepts calls after some seconds, too: serializable reads and snapshots need no quorum.
      * One that has still to receive the data of its cluster does not.
      */
-    private void serve(MemberRun started, LoneWatch watch, boolean isPublished) {
+    private void serve(MemberRun started, boolean isPublished) {
         if (!isPublished && !started.isHealing()) {
             LOG.warn("timed out waiting for the cluster: until it has a leader, this member serves only serializable"
                     + " reads and snapshots");
         }
         var ready = started.mayServeWithoutLeader() ? CompletableFuture.completedFuture(true) : started.ready();
-        then(ready.thenComposeAsync(done -> watch.askCallers(), worker), done -> {
+        FirstStep accept = () -> {
             started.acceptCalls();
             LOG.info("ready to serve client requests");
             listener.onReady();
-        });
+        };
+        steps.then(ready, done -> unlessRivalled(accept));
+    }
+
+    /** A lone member needs a round that begins now. */
+    private void unlessRivalled(FirstStep next) throws IOException, StartException {
+        if (survey == null || isFollowing) {
+            next.run();
+        } else {
+            onServe = next;
+            survey.beginRound();
+        }
     }
 
     // ---- healing
@@ -394,196 +474,76 @@ public final class Member<D extends DurableState> {
         if (reason.cause() instanceof ReopeningNeededException) {
             LOG.warn("{}", reason.reason());
             openAgain();
-        } else if (reason.isRemoval() && rescue.isFollowing()) {
-            stopFollowing("the other members have removed it from their cluster");
+        } else if (reason.isRemoval() && isFollowing) {
+            stopFollowing(new DataLostException("the other members have removed it from their cluster"));
         } else if (reason.isRemoval() && config.cluster().state() == ClusterState.AUTO) {
-            then(enter(State.WAITING, true), done -> awaitAddition());
+            // A supervisor would only start it again, so it waits until it is added again.
+            steps.then(leave(true), done -> decide(Situation.of(own(config, opener.read()), Stake.REMOVED)));
         } else {
             healOrEnd(reason, true);
         }
     }
 
     private void healOrEnd(Termination reason, boolean isGraceful) {
-        Optional<DataLostException> loss = DataLostException.of(reason.cause());
-        if (loss.isEmpty()) {
+        DataLostException loss = DataLostException.of(reason.cause()).orElse(null);
+        if (loss == null) {
             end(reason, isGraceful);
-        } else if (rescue.isFollowing() && phase.state == State.RUNNING) {
-            stopFollowing(String.valueOf(loss.get().getMessage()));
+        } else if (isFollowing && run != null) {
+            stopFollowing(loss);
         } else {
-            then(enter(State.WAITING, false), done -> heal(loss.get(), reason.kind()));
+            leaveFor(() -> heal(loss));
         }
     }
 
-    private void stopFollowing(String conflict) {
-        rescue.onConflict(conflict);
+    private void stopFollowing(DataLostException loss) {
+        isFollowing = false;
+        conflict = loss;
         openAgain();
     }
 
-    private void waitForOperator(String reason) throws StartException {
-        LOG.error("{}", reason);
-        ClientPort port = application.openWaitingPort(() -> reason);
-        phase.closing = isGraceful -> port.stop(Duration.ZERO);
-    }
-
-    private void heal(DataLostException loss, Termination.Kind kind) throws IOException, StartException {
-        if (loss.evidence() == DataLostException.Evidence.UNUSED_FILES) {
-            LOG.warn("{}; no client has written to this member, so it looks for its cluster again", loss.getMessage());
-            opener.setAside(0, 0, config.cluster().otherUrls());
-            openAgain();
-            return;
-        } else if (loss.evidence() == DataLostException.Evidence.OUTGROWN) {
-            waitForOperator(String.valueOf(loss.getMessage()));
-            return;
-        }
-        Findings files = opener.read();
-        Set<URI> urls = ReplacementRequest.urlsToAsk(config, loss, files.record());
-        Optional<String> remedy = ReplacementRequest.remedyInstead(config, urls, files);
-        if (remedy.isPresent()) {
-            end(new Termination(kind, loss.getMessage() + "; " + remedy.get(), loss), false);
-            return;
-        }
-        // The other members object to the data dir of the last run, or to an empty one.
-        boolean isOfFiles = loss.evidence() == DataLostException.Evidence.FILES;
-        long reopenNs = environment.clock().nowNs() + reopenDelay.toNanos();
-        keepLooking(loss, isOfFiles || runningId == 0 ? files.id() : runningId, files, reopenNs);
-        if (isOfFiles && rescue.protects(files)) {
-            waitForOperator(loss.getMessage() + RescueState.DAMAGED_SURVIVOR);
-            return;
-        }
-        ReplacementRequest request =
-                new ReplacementRequest(config, loss, files, peerClient, worker, environment.clock());
-        ClientPort port = application.openWaitingPort(request::status);
-        phase.closing = isGraceful -> {
-            request.cancel();
-            return port.stop(Duration.ZERO);
-        };
-        then(request.run(urls), granted -> {
-            if (granted.isPresent()) {
-                then(enter(State.REPLACING, false), done -> replace(granted.get(), files));
-            } else {
-                openAgain();
+    private void heal(DataLostException loss) throws IOException, StartException {
+        if (loss.action() == Action.SET_ASIDE) {
+            startEmpty(String.valueOf(loss.getMessage()));
+        } else if (loss.action() == Action.STOP) {
+            ports.tell(String.valueOf(loss.getMessage()), Level.ERROR);
+        } else {
+            Situation lost = Situation.lost(own(config, opener.read()), loss);
+            if (Verdict.ofFiles(lost).action() == Action.HEAL) {
+                LOG.warn("{}; this member has lost data, and asks the other members for it", loss.getMessage());
             }
-        });
+            decide(lost);
+        }
     }
 
-    private void replace(ReplacementRequest.Granted granted, Findings lost) throws IOException, StartException {
+    /** The member changes no file until the leader has given it a new generation. */
+    private void askForData(Verdict verdict) throws StartException {
+        if (!verdict.situation().hasLost()) {
+            throw new DataLostException(Action.HEAL, verdict.explanation(), List.of(verdict.witness()));
+        }
+        ports.tell(verdict.explanation(), clock.nowNs() - leftNs < QUIET_HEALING.toNanos() ? Level.DEBUG : Level.ERROR);
+        long lostId = verdict.situation().own().files.id();
+        Objects.requireNonNull(survey)
+                .askForGeneration(verdict, (state, generation) -> leaveFor(() -> replace(lostId, state, generation)));
+    }
+
+    private void replace(long lostId, InitialState state, int generation) throws IOException, StartException {
         Findings now = opener.read();
         // An operator may have restored the data dir, or mounted another one, since the last look.
-        if (now.id() != lost.id() && canStartWith(now)) {
+        if (now.id() != lostId && now.canStart()) {
             openAgain();
         } else {
             reopenDelay = REOPEN_DELAY_MIN;
-            attempt(() -> run(opener.replace(granted.state(), granted.generation())));
+            steps.attempt(() -> run(opener.replace(state, generation)));
         }
-    }
-
-    /** Starts again as soon as the member has other files, or its own ones are back. */
-    private void keepLooking(DataLostException loss, long lostId, Findings before, long reopenNs) {
-        then(worker.sleep(LOOK_INTERVAL), slept -> {
-            Findings now = opener.look();
-            boolean isDue = environment.clock().nowNs() - reopenNs >= 0;
-            boolean mayBeBack = loss.evidence() == DataLostException.Evidence.FILES && (isDue || !now.equals(before));
-            if (canStartWith(now) && (now.id() != lostId || mayBeBack)) {
-                LOG.info("the files of this member may be usable again, so it opens them");
-                reopenDelay = Collections.min(List.of(reopenDelay.multipliedBy(isDue ? 2 : 1), REOPEN_DELAY_MAX));
-                openAgain();
-            } else {
-                keepLooking(loss, lostId, now, reopenNs);
-            }
-        });
-    }
-
-    private static boolean canStartWith(Findings files) {
-        return files.action(false) == StartRules.Action.OPEN || files.recordState() == StartRules.RecordState.RESTORED;
-    }
-
-    // ---- steps
-
-    private interface Step<T> {
-        void run(T result) throws IOException, StartException;
-    }
-
-    private interface FirstStep {
-        void run() throws IOException, StartException;
-    }
-
-    /**
-     * Runs {@code next} on the worker after {@code previous}, unless the state changes in the meantime.
-     */
-    private <T> void then(CompletionStage<T> previous, Step<T> next) {
-        Phase current = phase;
-        var _ = previous.whenComplete((result, failure) -> worker.execute(() -> {
-            if (current == phase && failure == null) {
-                attempt(() -> next.run(result));
-            } else if (current == phase) {
-                onStartFailure(
-                        failure instanceof CompletionException && failure.getCause() != null
-                                ? failure.getCause()
-                                : failure);
-            }
-        }));
-    }
-
-    /** An error that proves no damage changes no file. Each step is repeated until such an error has passed. */
-    private void attempt(FirstStep step) {
-        tryOnce(step).ifPresent(failure -> {
-            LOG.error("{}; trying again for {} s", failure.getMessage(), FAILING_MAX.toSeconds());
-            tryAgain(step, environment.clock().nowNs() + FAILING_MAX.toNanos());
-        });
-    }
-
-    private void tryAgain(FirstStep step, long deadlineNs) {
-        then(
-                worker.sleep(LOOK_INTERVAL),
-                slept -> tryOnce(step).ifPresent(failure -> {
-                    if (environment.clock().nowNs() - deadlineNs >= 0) {
-                        onStartFailure(failure);
-                    } else {
-                        tryAgain(step, deadlineNs);
-                    }
-                }));
-    }
-
-    /** Returns the failure of the step if it may pass, and deals with any other failure. */
-    private Optional<Exception> tryOnce(FirstStep step) {
-        try {
-            step.run();
-        } catch (IOException e) {
-            return Optional.of(opener.explain(e));
-        } catch (StartException | RuntimeException e) {
-            if (mayPass(e)) {
-                return Optional.of(e);
-            }
-            onStartFailure(e);
-        }
-        return Optional.empty();
-    }
-
-    private boolean mayPass(Exception failure) {
-        boolean isOfDisk = failure instanceof WalException log
-                ? log.reason() == WalException.Reason.DISK_FAILED || log.reason() == WalException.Reason.DISK_FULL
-                : failure instanceof BackendException;
-        return isOfDisk
-                && phase.state != State.RUNNING
-                && DataLostException.of(failure).isEmpty();
-    }
-
-    private void onStartFailure(Throwable failure) {
-        healOrEnd(Termination.ofStart(failure), false);
-    }
-
-    // ---- end
-
-    private void onFailure(Throwable failure) {
-        end(Termination.ofFailure(failure), false);
     }
 
     private void end(Termination reason, boolean isGraceful) {
-        if (phase.state == State.ENDED) {
+        if (hasEnded) {
             return;
         }
+        hasEnded = true;
         reason.logTo(LOG);
-        var _ = enter(State.ENDED, isGraceful).whenComplete((done, failure) -> {
+        var _ = leave(isGraceful).whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.error("cannot stop in order", failure);
             }

@@ -1,25 +1,29 @@
 package dev.binnacle.replication;
 
+import dev.binnacle.replication.apply.ApplyAgent;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.consensus.agent.ConsensusAgent;
 import dev.binnacle.replication.feature.ReplicaContext;
+import dev.binnacle.replication.healing.Callers;
 import dev.binnacle.replication.healing.ClientWrites;
-import dev.binnacle.replication.healing.Healing;
-import dev.binnacle.replication.healing.LoneWatch;
 import dev.binnacle.replication.healing.PeerAdmission;
+import dev.binnacle.replication.healing.PeerGate;
+import dev.binnacle.replication.healing.PeriodicLogCheck;
 import dev.binnacle.replication.leadership.Leadership;
 import dev.binnacle.replication.membership.MemberList;
 import dev.binnacle.replication.membership.MembershipRequests;
-import dev.binnacle.replication.peer.PeerClient;
-import dev.binnacle.replication.peer.PeerRequestHandler;
+import dev.binnacle.replication.rules.ServingRules.Stake;
 import dev.binnacle.replication.runtime.AgentRunner;
 import dev.binnacle.replication.runtime.EventLoopAgentRunner;
 import dev.binnacle.replication.runtime.Worker;
+import dev.binnacle.replication.serving.Own;
+import dev.binnacle.replication.serving.Situation;
 import dev.binnacle.replication.snapshot.SnapshotWorker;
-import dev.binnacle.replication.storage.Force;
+import dev.binnacle.replication.storage.DataDirRecord.Note;
 import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberTable;
 import dev.binnacle.statemachine.metrics.MetricFactory;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.statemachine.storage.DurableState;
@@ -30,6 +34,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a member. This class lists its features, and starts and stops its threads in the right order. */
@@ -45,7 +52,8 @@ final class MemberRun {
     private final long lastWriteIndex; // of a client, in the log at the start
 
     private final PeerAdmission admission;
-    private final Healing healing;
+    private final PeerGate gate;
+    private final PeriodicLogCheck logCheck;
     private final SnapshotWorker snapshots;
     private final Leadership leadership;
     private final MembershipRequests requests;
@@ -91,9 +99,16 @@ final class MemberRun {
                 instance.attach().apply(new Replica<>(assembly.context, requests, leadership, admission::record));
 
         this.snapshots = new SnapshotWorker(context, fileWorker, recovered, service::hasAmpleDiskSpace);
-        this.healing =
-                new Healing(context, admission, storage.wal(), fileWorker, environment.files()::hasRoomToSetAside);
-        this.membership = new MemberList(context, service::isReady, healing::recordMembers, this::onRemoval);
+        Runnable onRefusal = () -> {
+            requests.onRemovalConfirmed();
+            onRemoval();
+        };
+        BooleanSupplier canKeepFiles = environment.files()::hasRoomToSetAside;
+        this.gate = new PeerGate(context, admission, fileWorker, canKeepFiles, onRefusal, service::onPeerHttpRequest);
+        this.logCheck = new PeriodicLogCheck(storage.wal(), context.timers().on(fileWorker));
+        Consumer<List<ClusterMember>> recorder =
+                members -> fileWorker.execute(() -> admission.recordMembers(context.memberId(), members));
+        this.membership = new MemberList(context, service::isReady, recorder, this::onRemoval);
         this.consensusAgent = new ConsensusAgent(context, parts.core, parts.pendingProposals, snapshots);
     }
 
@@ -135,9 +150,44 @@ final class MemberRun {
         context.lineage().own().commitThrough(lastWriteIndex);
     }
 
-    /** @param opened as {@link #assemble} has got it */
-    LoneWatch newLoneWatch(MemberStorage<?> opened, Force force, PeerClient client, Worker worker) {
-        return new LoneWatch(context, admission, opened, new LoneWatch.Start(force, lastWriteIndex), client, worker);
+    /**
+     * Returns null unless this member is the only one of its cluster, and has never met a peer. The result is thread-safe.
+     *
+     * @param opened as {@link #assemble} has got it
+     */
+    @Nullable
+    Supplier<Situation> asLoneMember(Own own, MemberStorage<?> opened, Callers callers) {
+        MemberTable table = opened.tableAfterLog();
+        if (table.members().size() != 1
+                || table.find(context.memberId()) == null
+                || !opened.dataDir().peers().isEmpty()) {
+            return null;
+        }
+        ApplyAgent<?> applier = context.applier();
+        long lastIndex = opened.recovered().lastIndex();
+        boolean wasUnused = opened.lastRemovalIndex() > lastWriteIndex
+                || (opened.dataDir().has(Note.RESCUED) && lastWriteIndex == 0);
+        if (wasUnused) {
+            applier.watchForClientWriteAfter(lastIndex);
+        }
+        Supplier<Situation> situation = () -> {
+            // Until the log is applied, the database may still list members that the log removes.
+            boolean hasGrown = applier.appliedIndex() > lastIndex && members().size() != 1;
+            return hasGrown || !admission.record().peers().isEmpty()
+                    ? Situation.of(own, Stake.SHARED)
+                    : Situation.alone(
+                            own, gate.position(), table, hasWrites(), wasUnused && !applier.hasNewClientWrite());
+        };
+        gate.reportCallers(callers, () -> situation.get().stake() != Stake.ORDERED);
+        return situation;
+    }
+
+    boolean hasWrites() {
+        return admission.hasWrites();
+    }
+
+    void dismiss(List<Long> memberIds) {
+        gate.dismiss(memberIds);
     }
 
     CompletionStage<?> prepare() {
@@ -146,17 +196,7 @@ final class MemberRun {
 
     /** Opens the peer port. Completes when the service has verified the data of an earlier run. */
     CompletionStage<?> connect() throws StartException {
-        PeerRequestHandler handler = new PeerRequestHandler(
-                context.applier()::applied,
-                context.peers(),
-                healing.dataDirs(),
-                context.inbox(),
-                () -> {
-                    requests.onRemovalConfirmed();
-                    onRemoval();
-                },
-                service::onPeerHttpRequest);
-        context.peers().start(environment.network().openPeerPort(storage.identity(), handler));
+        context.peers().start(environment.network().openPeerPort(storage.identity(), gate));
         List<ClusterMember> members = members();
         context.peers()
                 .setMembers(
@@ -175,7 +215,8 @@ final class MemberRun {
         consensusRunner = new EventLoopAgentRunner(
                 context.peers().eventLoop(), context.clock(), parts.consensusSignal, this::onFailure, consensusAgent);
         consensusRunner.start();
-        healing.start();
+        logCheck.start();
+        gate.start();
         clientPort = service.start();
     }
 

@@ -1,59 +1,73 @@
 package dev.binnacle.replication;
 
 import dev.binnacle.replication.config.StartException;
-import dev.binnacle.replication.membership.Bootstrap;
-import dev.binnacle.transport.PeerHandler;
+import dev.binnacle.replication.healing.Callers;
+import dev.binnacle.replication.peer.EmptyMemberHandler;
+import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
+import dev.binnacle.replication.serving.Verdict;
 import dev.binnacle.transport.Transport;
 import dev.binnacle.wal.format.WalIdentity;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
-/** The ports of a member while it looks for its cluster. A member that finds it at once opens neither. */
-final class WaitingPorts implements Bootstrap.Ports {
+/** The ports of a member that waits, on which it says why. A member that finds its cluster at once opens none. */
+final class WaitingPorts {
+    private static final Logger LOG = LoggerFactory.getLogger(Member.class);
+    private static final long REPORT_INTERVAL_NS = Duration.ofSeconds(30).toNanos();
+
     private final Application<?> application;
-    private final PeerPorts network;
+    private final ReplicaEnvironment<?> environment;
     private volatile String status = "";
+    private volatile Sender answer = Sender.UNKNOWN;
 
     // owned by the worker of the member
     private @Nullable ClientPort clientPort;
     private @Nullable Transport peerPort;
-    private @Nullable PeerHandler peerHandler;
+    private String logged = "";
+    private long loggedNs;
 
-    WaitingPorts(Application<?> application, PeerPorts network) {
+    WaitingPorts(Application<?> application, ReplicaEnvironment<?> environment) {
         this.application = application;
-        this.network = network;
+        this.environment = environment;
     }
 
-    @Override
-    public void tellClients(String reason) throws StartException {
-        status = reason.replaceAll("[\"\\\\\\p{Cntrl}]", " "); // it quotes flags and errors, and becomes a text in JSON
+    /** Health checks, metrics and the log show the same words. */
+    void tell(String explanation, Level level) throws StartException {
+        status = explanation.replaceAll("[\"\\\\\\p{Cntrl}]", " "); // it quotes flags and errors, and goes into JSON
         if (clientPort == null) {
             clientPort = application.openWaitingPort(() -> status);
         }
-    }
-
-    @Override
-    public void answerPeers(PeerHandler handler) throws StartException {
-        if (peerPort != null && !handler.equals(peerHandler)) {
-            peerPort.close();
-            peerPort = null;
-        }
-        if (peerPort == null) {
-            peerPort = network.openPeerPort(new WalIdentity(0, 0), handler);
-            peerHandler = handler;
+        long nowNs = environment.clock().nowNs();
+        if (level != Level.DEBUG && (!explanation.equals(logged) || nowNs - loggedNs >= REPORT_INTERVAL_NS)) {
+            logged = explanation;
+            loggedNs = nowNs;
+            LOG.atLevel(level).log("{}", explanation);
         }
     }
 
-    /** May be called again. */
+    void answerPeers(Verdict verdict, Callers callers) throws StartException {
+        Optional<Sender> next = verdict.answerToPeers();
+        answer = next.orElse(answer);
+        if (next.isPresent() && peerPort == null) {
+            var handler = new EmptyMemberHandler(() -> answer, callers);
+            peerPort = environment.network().openPeerPort(new WalIdentity(0, 0), handler);
+        }
+    }
+
     CompletionStage<?> close() {
         if (peerPort != null) {
             peerPort.close();
-            peerPort = null;
         }
         ClientPort open = clientPort;
+        peerPort = null;
         clientPort = null;
+        logged = "";
         return open == null ? CompletableFuture.completedFuture(null) : open.stop(Duration.ZERO);
     }
 }

@@ -9,6 +9,12 @@ import dev.binnacle.config.PathCheck;
 import dev.binnacle.config.TlsSettings;
 import dev.binnacle.config.log.LogSetup;
 import dev.binnacle.datadir.migration.MoveForecast;
+import dev.binnacle.replication.healing.Callers;
+import dev.binnacle.replication.runtime.Worker;
+import dev.binnacle.replication.serving.Situation;
+import dev.binnacle.replication.serving.Survey;
+import dev.binnacle.replication.serving.Verdict;
+import dev.binnacle.replication.system.ThreadScheduler;
 import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.tls.OwnCertificates;
 import dev.binnacle.tls.SelfSignedCertificates;
@@ -25,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,12 +84,30 @@ final class DryRun {
             problems.addAll(checks.failures());
             checkPeers(checks.peerTls());
             checkClients(checks.clientTls());
+            if (problems.isEmpty()) {
+                forecast.situation().ifPresent(situation -> checkService(situation, checks));
+            }
         } finally {
             for (Path directory : scratchDirectories) {
                 DurableFiles.deleteTree(directory);
             }
         }
         checkFlags();
+    }
+
+    /** Asks the peers, and decides, as the start will. */
+    private void checkService(Situation situation, StartChecks checks) {
+        CompletableFuture<Verdict> first = new CompletableFuture<>();
+        Worker worker = new Worker(new ThreadScheduler().newExecutor("survey"), first::completeExceptionally);
+        var network = new SocketNetwork(config, checks);
+        Survey survey = new Survey(() -> situation, new Callers(), network::openPeerClient, worker, first::complete);
+        worker.execute(survey::beginRound);
+        Verdict verdict = first.whenCompleteAsync((found, failure) -> survey.close(), worker)
+                .join();
+        worker.shutDown();
+        if (!verdict.serves()) {
+            problems.add("after the move, this member will not serve its data: " + verdict.explanation());
+        }
     }
 
     /** A certificate that the start would create is created in a temporary directory. */

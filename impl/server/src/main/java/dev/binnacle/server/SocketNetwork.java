@@ -10,8 +10,8 @@ import dev.binnacle.node.Network;
 import dev.binnacle.replication.ClientPort;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.peer.EmptyMemberHandler;
 import dev.binnacle.replication.peer.PeerReleases;
-import dev.binnacle.replication.peer.RejectingHandler;
 import dev.binnacle.server.discovery.ClusterDiscovery;
 import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.transport.PeerTls;
@@ -43,6 +43,14 @@ final class SocketNetwork implements Network {
         this.serverConfig = checks.clientPort();
     }
 
+    /** Members speak only TCP. One that lists only itself, as in a restore of kOps, needs no port for peers. */
+    static List<URI> peerPortsOf(MemberConfig config) {
+        boolean isAlone = config.replica().cluster().otherUrls().isEmpty();
+        return config.urls().listenPeer().stream()
+                .filter(url -> !isAlone || !url.getScheme().startsWith("unix"))
+                .toList();
+    }
+
     private TransportConfig transportConfig(long memberId, long clusterId, List<URI> listenUrls) {
         TransportConfig.Timing timing =
                 TransportConfig.Timing.DEFAULT.withIdleTimeoutMs(config.timing().peerIdleMs());
@@ -53,11 +61,7 @@ final class SocketNetwork implements Network {
     public Transport openPeerPort(WalIdentity identity, PeerHandler handler) throws StartException {
         try {
             return PeerTransport.start(
-                    transportConfig(
-                            identity.memberId(),
-                            identity.clusterId(),
-                            config.urls().listenPeer()),
-                    handler);
+                    transportConfig(identity.memberId(), identity.clusterId(), peerPortsOf(config)), handler);
         } catch (IOException e) {
             throw StartException.of("peer port: ", e);
         }
@@ -72,7 +76,7 @@ final class SocketNetwork implements Network {
     public Transport openPeerClient() {
 
         try {
-            return PeerTransport.start(transportConfig(0, 0, List.of()), new RejectingHandler());
+            return PeerTransport.start(transportConfig(0, 0, List.of()), EmptyMemberHandler.NONE);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot connect to the existing cluster: " + e.getMessage(), e);
         }

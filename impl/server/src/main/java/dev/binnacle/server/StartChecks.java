@@ -101,7 +101,8 @@ final class StartChecks {
         TlsFiles files = filesOf(config.peerTls(), "peer", urls);
         PeerTls tls = files == null ? null : new PeerTls(files, config.peerTls().checksAddress());
         // This rejects an https URL without a certificate.
-        var _ = new TransportConfig(0, 0, urls, tls, TransportConfig.Limits.DEFAULT, TransportConfig.Timing.DEFAULT);
+        List<URI> ports = SocketNetwork.peerPortsOf(config);
+        var _ = new TransportConfig(0, 0, ports, tls, TransportConfig.Limits.DEFAULT, TransportConfig.Timing.DEFAULT);
         if (files != null) { // the transport would read them only after the move from etcd
             files.clientContext();
             if (urls.stream().anyMatch(PeerUrl::isTls)) {

@@ -2,6 +2,7 @@ package dev.binnacle.datadir.disk;
 
 import dev.binnacle.datadir.DataDir;
 import dev.binnacle.replication.config.MemberPaths;
+import dev.binnacle.replication.config.StartException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -10,7 +11,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 public final class OtherData {
     private static final int DEPTH_MAX = 4;
     private static final int ENTRY_COUNT_MAX = 1_000;
+    private static final long UNUSED_BYTES_MAX = 32 << 20;
     private static final Path VOLUME_OF_IMAGE = Path.of("/var/lib/etcd");
     private static final Set<String> SHARED_MOUNTS =
             Set.of("/", "/dev/shm", "/home", "/run", "/tmp", "/var", "/var/lib", "/var/tmp");
@@ -33,12 +34,12 @@ public final class OtherData {
 
     private OtherData() {}
 
-    /** Returns another data dir that has data. Folders that cannot be read are left out. */
-    public static Optional<Path> near(Path dataDir) {
-        return near(dataDir.toAbsolutePath().normalize(), mountPoints());
+    /** Returns the other data dirs that have a log or a database. Folders that cannot be read are left out. */
+    public static Stream<Path> near(Path dataDir, boolean looksBeside) {
+        return near(dataDir.toAbsolutePath().normalize(), looksBeside, mountPoints());
     }
 
-    static Optional<Path> near(Path dataDir, Set<String> mountPoints) {
+    static Stream<Path> near(Path dataDir, boolean looksBeside, Set<String> mountPoints) {
         List<Path> candidates = new ArrayList<>();
         Path volume = dataDir;
         while (!mountPoints.contains(volume.toString()) && volume.getParent() != null) {
@@ -47,7 +48,7 @@ public final class OtherData {
         }
         boolean isOfStore = volume.equals(VOLUME_OF_IMAGE)
                 || (volume.equals(dataDir.getParent()) && !SHARED_MOUNTS.contains(volume.toString()));
-        List<Path> level = List.of(isOfStore ? volume : dataDir);
+        List<Path> level = List.of(looksBeside && isOfStore ? volume : dataDir);
         for (int depth = 0; depth < DEPTH_MAX; depth++) {
             level = level.stream()
                     .flatMap(folder -> list(folder).stream())
@@ -56,9 +57,24 @@ public final class OtherData {
                     .toList();
             candidates.addAll(level);
         }
-        return candidates.stream()
-                .filter(folder -> !folder.equals(dataDir) && hasData(DataDir.at(folder)))
-                .findFirst();
+        return candidates.stream().filter(folder -> !folder.equals(dataDir) && hasData(DataDir.at(folder)));
+    }
+
+    /** Whether it is certain that no client has written there, as to the member that a package has started. */
+    public static boolean isUnused(Path folder, Path scratchParent) {
+        try (ScratchFolder scratch = new ScratchFolder(scratchParent)) {
+            StoppedFiles files = StoppedFiles.at(folder, null).orElseThrow();
+            try (Stream<Path> parts = Files.walk(files.database())) {
+                return parts.mapToLong(part -> part.toFile().length()).sum() <= UNUSED_BYTES_MAX
+                        && StoppedMember.read(
+                                files.config(),
+                                scratch.path(),
+                                member -> member.view().revision() <= 1
+                                        && member.view().authState().users().isEmpty());
+            }
+        } catch (IOException | StartException | RuntimeException unknown) {
+            return false;
+        }
     }
 
     private static boolean isSearched(Path entry) {

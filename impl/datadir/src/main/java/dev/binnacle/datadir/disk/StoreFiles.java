@@ -13,7 +13,6 @@ import dev.binnacle.datadir.migration.EtcdMigration;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.disk.DatabaseNames;
 import dev.binnacle.replication.disk.DiskFiles;
-import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.storage.LogPosition;
 import dev.binnacle.store.cluster.MemberJson;
@@ -22,8 +21,6 @@ import dev.binnacle.store.storage.StorageBackend.Table;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.WriteAheadLog;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -60,6 +57,7 @@ public final class StoreFiles extends DiskFiles<DurableBackend> {
         WriteAheadLog log = super.openLog(identity);
         try {
             EtcdGuard.install(dataDir);
+            dataDir.gatherFormerFiles();
             return log;
         } catch (IOException | RuntimeException e) {
             log.close();
@@ -93,19 +91,6 @@ public final class StoreFiles extends DiskFiles<DurableBackend> {
     @Override
     protected void deleteLeftovers(boolean isIntact) throws IOException {
         database.deleteLeftovers(isIntact);
-        Path snapshots = dataDir.member().resolve("snapshots"); // of earlier releases
-        if (isIntact && Files.isDirectory(snapshots)) {
-            for (Path file : DirectoryTree.list(snapshots, StoreFiles::isOldSnapshot)) {
-                Files.delete(file);
-            }
-            if (DirectoryTree.list(snapshots, any -> true).isEmpty()) {
-                Files.delete(snapshots);
-            }
-        }
-    }
-
-    private static boolean isOldSnapshot(Path file) {
-        return String.valueOf(file.getFileName()).matches("[0-9]{20}-[0-9]+\\.snap|.*\\.tmp");
     }
 
     public static BackendConfig backendConfig(MemberConfig config) {

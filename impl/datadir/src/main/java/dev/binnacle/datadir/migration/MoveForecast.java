@@ -2,12 +2,22 @@ package dev.binnacle.datadir.migration;
 
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.datadir.DataDir;
+import dev.binnacle.replication.config.PeerAddresses;
 import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.lineage.Lineage;
+import dev.binnacle.replication.lineage.LogPosition;
+import dev.binnacle.replication.membership.InitialData;
+import dev.binnacle.replication.serving.Own;
+import dev.binnacle.replication.serving.Situation;
 import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.DiskSpace;
+import dev.binnacle.replication.storage.Findings;
+import dev.binnacle.replication.system.SystemClock;
 import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.statemachine.file.FreeSpace;
 import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberTable;
 import dev.binnacle.store.Alarm;
 import java.io.IOException;
 import java.net.URI;
@@ -22,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Function;
 
 /** What a start would do with the data dir of etcd. It reads what the move reads, and changes no file. */
@@ -41,6 +52,7 @@ public final class MoveForecast {
     private List<URI> ownPeerUrls;
     private List<URI> otherPeerUrls;
     private Optional<Path> lockedFile = Optional.empty();
+    private Optional<Situation> situation = Optional.empty();
 
     /** What the member would have. */
     public record Machine(long heapBytes, Function<Path, DiskSpace> diskSpace) {
@@ -99,6 +111,11 @@ public final class MoveForecast {
     /** A file of the log that the running etcd has open; nothing if etcd is stopped. */
     public Optional<Path> lockedFile() {
         return lockedFile;
+    }
+
+    /** The member after the move, if it is the only one of its cluster. Any other runs with its data. */
+    public Optional<Situation> situation() {
+        return situation;
     }
 
     /** A finding that stays the same in all attempts is not caused by the writes of a running etcd. */
@@ -160,9 +177,23 @@ public final class MoveForecast {
         ClientChange.since(data.database().clusterVersion(), estimate.mayHaveAuthentication())
                 .forEach(change -> warnings.add(change.warning()));
         describeMembers(data);
+        if (data.members().size() == 1 && otherPeerUrls.isEmpty()) {
+            foresee(data, estimate.recordCount() > 0 || estimate.mayHaveAuthentication());
+        }
         if (lockedFile.isPresent()) {
             facts.add("note: etcd is still running; stop all its members before the move");
         }
+    }
+
+    private void foresee(EtcdMemberData data, boolean hasWrites) {
+        boolean isOrdered = data.isUnusedRestore() || config.storage().forcesNewCluster();
+        var record = DataDirRecord.create(
+                new SplittableRandom(0), 0, isOrdered ? Origin.RESTORED : Origin.EARLIER, List.of());
+        Findings files = Findings.of(record, data.identity());
+        var own = new Own(config.replica(), files, PeerAddresses.SYSTEM, InitialData.NONE, new SystemClock());
+        var table = new MemberTable(data.members(), data.log().applied().removed());
+        situation =
+                Optional.of(Situation.alone(own, new LogPosition(0, 0, Lineage.UNKNOWN, 0), table, hasWrites, false));
     }
 
     private void describe(Alarm alarm) {

@@ -34,7 +34,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the database, the log and the record of a member of Binnacle from the data of etcd. */
@@ -85,12 +85,11 @@ final class MovedMemberWriter {
         }
     }
 
-    /** Whether etcdutl has restored the data with the usual {@code --bump-revision} and {@code --mark-compacted}. */
+    /** Whether etcdutl has restored the data, unless with a small {@code --bump-revision}, which is meant exactly. */
     private boolean isRestoredForRunningClients(StorageBackend backend, CopiedRecords copied) {
         return note == null
                 && data.isUnusedRestore()
-                && copied.lastRevision() > RestoredRevision.USUAL_BUMP
-                && RestoredRevision.isAboveAllWrites(backend);
+                && (copied.lastRevision() > RestoredRevision.USUAL_BUMP || !RestoredRevision.isAboveAllWrites(backend));
     }
 
     private void applyEntriesBeforeLog(KeySpace keySpace) throws IOException {
@@ -138,17 +137,8 @@ final class MovedMemberWriter {
         List<URI> urls = members.isEmpty()
                 ? config.replica().cluster().otherUrls()
                 : DataDirRecord.urlsOfOthers(members, memberId);
-        return new DataDirRecord(
-                id,
-                self == null ? 0 : self.generation(),
-                origin,
-                restoreId,
-                Stage.LABELLING,
-                0,
-                new TreeMap<>(),
-                urls,
-                0,
-                null);
+        int generation = self == null ? 0 : self.generation();
+        return new DataDirRecord(id, generation, origin, restoreId, Stage.LABELLING, 0, Map.of(), urls, Map.of());
     }
 
     void writeLog(Path directory) {

@@ -18,7 +18,7 @@ import dev.binnacle.datadir.disk.UnusableLogException;
 import dev.binnacle.replication.config.ClusterState;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.membership.InitialData;
-import dev.binnacle.replication.membership.SurvivorRestore;
+import dev.binnacle.replication.rules.Rescue;
 import dev.binnacle.replication.runtime.Clock;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.InitialState;
@@ -26,8 +26,13 @@ import dev.binnacle.statemachine.members.ClusterMember;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,13 +45,18 @@ public final class InitialRestore implements InitialData {
     private static final Logger LOG = LoggerFactory.getLogger(InitialRestore.class);
 
     private final MemberConfig config;
-
     private final Clock clock;
+    private final @Nullable OutdatedFiles outdated;
+    private final Map<Path, Boolean> areUnused = new HashMap<>();
 
     public InitialRestore(MemberConfig config, Clock clock) {
         this.config = config;
-
         this.clock = clock;
+        RestoreSource source = config.cluster().restore().orElse(null);
+        Instant time = source == null ? null : source.decidedAt().orElse(null);
+        this.outdated = source == null || time == null
+                ? null
+                : new OutdatedFiles(config, new Rescue(source.location(), time.toEpochMilli()));
     }
 
     @Override
@@ -55,36 +65,43 @@ public final class InitialRestore implements InitialData {
     }
 
     @Override
-    public Optional<SurvivorRestore> fromSurvivor() {
-        return outdatedFiles().map(files -> files);
+    public Optional<Rescue> rescue() {
+        return Optional.ofNullable(outdated).map(OutdatedFiles::order);
     }
 
-    private Optional<OutdatedFiles> outdatedFiles() {
-        return config.cluster()
-                .restore()
-                .flatMap(source -> source.decidedAt().map(time -> new OutdatedFiles(config, source.location(), time)));
+    @Override
+    public void setAsideForRescue() throws IOException {
+        Objects.requireNonNull(outdated).setAside();
+    }
+
+    @Override
+    public void resumeRescue() throws IOException {
+        if (outdated != null) {
+            outdated.resume();
+        }
     }
 
     /** A restore names the data that is meant, and the former files may be kept on the same volume. */
     @Override
     public Optional<String> otherData() {
-        return config.cluster().restore().isPresent()
-                ? Optional.empty()
-                : OtherData.near(config.directories().dataDir()).map(Path::toString);
+        if (config.cluster().restore().isPresent()) {
+            return Optional.empty();
+        }
+        Path dataDir = config.directories().dataDir();
+        return OtherData.near(dataDir, config.cluster().state() == ClusterState.AUTO)
+                .filter(folder -> !areUnused.computeIfAbsent(folder, any -> OtherData.isUnused(folder, dataDir)))
+                .map(Path::toString)
+                .findFirst();
     }
 
     @Override
     public Optional<String> obstacle() throws IOException {
-        OutdatedFiles outdated = outdatedFiles().orElse(null);
-        if (outdated == null) {
-            return obstacleOfBackup();
+        if (outdated != null && outdated.awaitsRestore()) {
+            return Optional.empty();
         }
-        return outdated.awaitsRestore()
-                ? Optional.empty()
-                : obstacleOfBackup()
-                        .or(
-                                () -> Optional.of(
-                                        "--initial-restore asks for the data of this member, which has none. Mount its volume, or change that flag"));
+        String none =
+                "--initial-restore asks for the data of this member, which has none. Mount its volume, or change that flag";
+        return obstacleOfBackup().or(() -> rescue().map(order -> none));
     }
 
     @Override
@@ -97,21 +114,16 @@ public final class InitialRestore implements InitialData {
             return Optional.empty();
         }
         try (BackupTarget target = config.backup().get().url().open()) {
-            return obstacleIn(target);
+            List<String> timelines = Timeline.folderNames(target);
+            if (timelines.isEmpty() || restoresLastOf(timelines)) {
+                return Optional.empty();
+            }
+            return Optional.of("the backup at " + target.url() + " holds the data of a cluster"
+                    + (source().isEmpty() ? "" : " that --initial-restore does not name")
+                    + ". Bring its volumes back, or give the new cluster another --backup-url, or "
+                    + (config.cluster().state() == ClusterState.AUTO ? "" : "set --initial-cluster-state=auto, and ")
+                    + offerRestore(target));
         }
-    }
-
-    private Optional<String> obstacleIn(BackupTarget target) throws IOException {
-        List<String> timelines = Timeline.folderNames(target);
-        if (timelines.isEmpty() || restoresLastOf(timelines)) {
-            return Optional.empty();
-        }
-
-        return Optional.of("the backup at " + target.url() + " holds the data of a cluster"
-                + (source().isEmpty() ? "" : " that --initial-restore does not name")
-                + ". Bring its volumes back, or give the new cluster another --backup-url, or "
-                + (config.cluster().state() == ClusterState.AUTO ? "" : "set --initial-cluster-state=auto, and ")
-                + offerRestore(target));
     }
 
     private boolean restoresLastOf(List<String> timelines) throws IOException {
@@ -120,11 +132,8 @@ public final class InitialRestore implements InitialData {
             return false;
         }
         try (BackupTarget target = BackupUrl.parse(source.location()).open()) {
-            Timeline restored = find(catalogOf(target), source.moment().get())
-                    .replay()
-                    .run()
-                    .folder()
-                    .timeline();
+            StateFinder.Found found = find(catalogOf(target), source.moment().get());
+            Timeline restored = found.replay().run().folder().timeline();
             return timelines.contains(restored.name())
                     && (restored.number() == Timeline.numberOf(timelines.getLast())
                             || areLaterOnesOfOtherClusters(restored, timelines, target));
@@ -148,12 +157,8 @@ public final class InitialRestore implements InitialData {
                 .allMatch(ofOthers::contains);
     }
 
-    private long clusterIdOfFlags() throws IOException {
-        try {
-            return InitialState.ofNewCluster(config.replica()).identity().clusterId();
-        } catch (StartException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+    private long clusterIdOfFlags() {
+        return InitialState.ofFlags(config.replica()).identity().clusterId();
     }
 
     private String offerRestore(BackupTarget target) {
@@ -183,31 +188,23 @@ public final class InitialRestore implements InitialData {
         try {
             SnapshotRestore.Copied copied =
                     source.moment().isPresent() ? replay(source, output) : output.write(contentsOfFiles(source));
-            LOG.info(
-                    "restored {} records of {}; the revision is now {}",
-                    copied.recordCount(),
-                    source.text(),
-                    copied.revision());
+            long revision = copied.revision();
+            LOG.info("restored {} records of {}; the revision is now {}", copied.recordCount(), source(), revision);
         } catch (NoSuchFileException e) {
             throw new IOException("there is no file " + e.getFile(), e);
         } catch (UnusableLogException e) {
-            throw new IOException(
-                    e.getMessage() + "; write a snapshot with 'binnacle export' or 'binnacle restore --snapshot-file',"
-                            + " and name that",
-                    e);
+            String remedy =
+                    "write a snapshot with 'binnacle export' or 'binnacle restore --snapshot-file', and name that";
+            throw new IOException(e.getMessage() + "; " + remedy, e);
         } catch (StartException | IllegalArgumentException e) {
             throw new IOException(e.getMessage(), e);
         }
     }
 
     private SnapshotRestore.Contents contentsOfFiles(RestoreSource source) throws IOException {
-        OutdatedFiles outdated = outdatedFiles().orElse(null);
-        if (outdated == null) {
-            return SnapshotRestore.atTime(contentsAt(Path.of(source.location())), clock.wallTimeMs(), 0);
-        }
-        // If the clock has stepped back, the restored data must still not count as outdated.
-        return SnapshotRestore.atTime(
-                outdated, Math.max(clock.wallTimeMs(), outdated.decidedAt().toEpochMilli()), 0);
+        var contents = outdated == null ? contentsAt(Path.of(source.location())) : outdated;
+        // If the clock has stepped back, the data of a rescue must still not count as outdated.
+        return SnapshotRestore.atTime(contents, Math.max(clock.wallTimeMs(), rescuedAtMs()), 0);
     }
 
     private SnapshotRestore.Contents contentsAt(Path path) throws IOException {
@@ -228,11 +225,9 @@ public final class InitialRestore implements InitialData {
                     .mapToLong(run -> run.last().revision())
                     .max()
                     .orElse(0);
-            return new BackupContents(found.replay())
-                    .writeTo(
-                            contents ->
-                                    output.write(SnapshotRestore.atTime(contents, clock.wallTimeMs(), usedRevision)),
-                            LOG::warn);
+            SnapshotRestore.Output raised =
+                    state -> output.write(SnapshotRestore.atTime(state, clock.wallTimeMs(), usedRevision));
+            return new BackupContents(found.replay()).writeTo(raised, LOG::warn);
         }
     }
 }

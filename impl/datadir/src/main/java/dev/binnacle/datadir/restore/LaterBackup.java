@@ -38,8 +38,10 @@ record LaterBackup(MemberConfig config, BackupUrl url) {
 
     /** Says what the backup has beyond the whole log of the member. Is empty also if that cannot be told. */
     Optional<String> finding(DataDirRecord record) {
+        FutureTask<Optional<Point>> search = new FutureTask<>(() -> lastPoint(record));
+        Thread.ofPlatform().daemon().name("backup-comparison").start(search);
         try {
-            Point last = lastPointInTime(record).orElse(null);
+            Point last = search.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).orElse(null);
             if (last == null) {
                 return Optional.empty();
             }
@@ -50,9 +52,14 @@ record LaterBackup(MemberConfig config, BackupUrl url) {
                             + ", and this member with revision " + revision + ". Restore the backup instead: on each"
                             + " member, move the data dir away, and run binnacle restore " + url + " with its"
                             + " --data-dir, --name, --initial-cluster and --initial-advertise-peer-urls");
-        } catch (IOException | StartException e) {
-            LOG.warn("this member goes on, although it cannot compare its data with its backup: {}", e.getMessage());
+        } catch (IOException | StartException | ExecutionException | TimeoutException e) {
+            LOG.warn("this member goes on, although it cannot compare its data with its backup: {}", e.toString());
             return Optional.empty();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the comparison with the backup was interrupted", e);
+        } finally {
+            search.cancel(true);
         }
     }
 
@@ -60,25 +67,6 @@ record LaterBackup(MemberConfig config, BackupUrl url) {
         try (ScratchFolder scratch = new ScratchFolder(config.directories().dataDir())) {
             return StoppedMember.read(
                     config, scratch.path(), member -> member.view().revision());
-        }
-    }
-
-    private Optional<Point> lastPointInTime(DataDirRecord record) throws IOException {
-        FutureTask<Optional<Point>> search = new FutureTask<>(() -> lastPoint(record));
-        Thread thread = new Thread(search, "backup-comparison");
-        thread.setDaemon(true);
-        thread.start();
-        try {
-            return search.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            throw new IOException(e.getMessage(), e);
-        } catch (TimeoutException e) {
-            throw new IOException(url + " has not answered within " + TIMEOUT_SECONDS + " seconds", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("it was interrupted", e);
-        } finally {
-            search.cancel(true);
         }
     }
 

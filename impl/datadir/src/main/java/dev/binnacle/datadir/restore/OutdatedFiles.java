@@ -6,7 +6,7 @@ import dev.binnacle.datadir.disk.StoppedFiles;
 import dev.binnacle.datadir.disk.StoreFiles;
 import dev.binnacle.replication.config.MemberPaths;
 import dev.binnacle.replication.disk.DiskFiles;
-import dev.binnacle.replication.membership.SurvivorRestore;
+import dev.binnacle.replication.rules.Rescue;
 import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.statemachine.file.Mounts;
@@ -14,7 +14,6 @@ import dev.binnacle.store.storage.StorageBackend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,32 +22,33 @@ import org.slf4j.LoggerFactory;
  * The files that a member had before a restore from a survivor. They stay until the operator deletes them.
  *
  * <pre>
- * ROOT/before-restore[-N]             the former data dir
+ * ROOT/before-restore[-N]             the former data dir, until {@link DataDir#gatherFormerFiles} moves it
  * ROOT/before-restore[-N]/unfinished  exists until all files are there, and the survivor has restored them
  * WAL/before-restore[-N]              the former log, if the log has a place of its own
  * </pre>
  */
-record OutdatedFiles(MemberConfig config, String survivorName, Instant decidedAt)
-        implements SurvivorRestore, SnapshotRestore.Contents {
+record OutdatedFiles(MemberConfig config, Rescue order) implements SnapshotRestore.Contents {
     private static final Logger LOG = LoggerFactory.getLogger(OutdatedFiles.class);
-    private static final String FOLDER = "before-restore";
-    private static final String MARK = "unfinished";
 
-    @Override
-    public void setAside() throws IOException {
+    void setAside() throws IOException {
         if (unfinished().isEmpty() && DurableFiles.exists(inUse().member())) {
-            DataDir aside = asideIn(FOLDER);
-            for (int number = 2; DurableFiles.exists(aside.member()) || DurableFiles.exists(aside.wal()); number++) {
-                aside = asideIn(FOLDER + "-" + number);
+            DataDir aside = asideIn(DataDir.BEFORE_RESTORE);
+            for (int number = 2; isTaken(aside); number++) {
+                aside = asideIn(DataDir.BEFORE_RESTORE + "-" + number);
             }
             DiskFiles.createPrivateDirectory(aside.root());
-            DirectoryTree.writeFile(aside.root().resolve(MARK), new byte[0]);
+            DirectoryTree.writeFile(aside.root().resolve(DataDir.UNFINISHED_MARK), new byte[0]);
         }
         resume();
     }
 
-    @Override
-    public void resume() throws IOException {
+    private boolean isTaken(DataDir aside) throws IOException {
+        return DurableFiles.exists(aside.member())
+                || DurableFiles.exists(aside.wal())
+                || DurableFiles.exists(inUse().member().resolve(aside.root().getFileName()));
+    }
+
+    void resume() throws IOException {
         DataDir aside = unfinished().orElse(null);
         if (aside == null) {
             return;
@@ -59,14 +59,18 @@ record OutdatedFiles(MemberConfig config, String survivorName, Instant decidedAt
             }
             moveMember(aside);
             LOG.warn(
-                    "the former files of this member are kept in {} and {}; delete them when the restored cluster serves",
+                    "the former files of this member are kept in {} and {}; delete them when the restored cluster serves."
+                            + " By then, the first folder has moved into {}",
                     aside.root(),
-                    aside.wal());
+                    aside.wal(),
+                    inUse().member());
         }
         DurableFiles.DISK.forceDirectory(aside.root());
         DurableFiles.DISK.forceDirectory(inUse().root());
-        if (!survivorName.equals(config.replica().cluster().memberName()) || new StoreFiles(config).hasDatabase()) {
-            Files.delete(aside.root().resolve(MARK));
+        boolean isSurvivor =
+                order.survivorName().equals(config.replica().cluster().memberName());
+        if (!isSurvivor || new StoreFiles(config).hasDatabase()) {
+            Files.delete(aside.root().resolve(DataDir.UNFINISHED_MARK));
             DurableFiles.DISK.forceDirectory(aside.root());
         }
     }
@@ -111,7 +115,8 @@ record OutdatedFiles(MemberConfig config, String survivorName, Instant decidedAt
     private Optional<DataDir> unfinished() throws IOException {
         for (Path entry : DirectoryTree.list(inUse().root(), any -> true)) {
             String name = String.valueOf(entry.getFileName());
-            if (name.matches(FOLDER + "(-[0-9]+)?") && DurableFiles.exists(entry.resolve(MARK))) {
+            if (name.matches(DataDir.BEFORE_RESTORE + "(-[0-9]+)?")
+                    && DurableFiles.exists(entry.resolve(DataDir.UNFINISHED_MARK))) {
                 return Optional.of(asideIn(name));
             }
         }

@@ -1,6 +1,5 @@
 package dev.binnacle.datadir.restore;
 
-import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.backup.format.TableChange;
 import dev.binnacle.backup.read.StateBuilder;
@@ -85,8 +84,11 @@ public final class SnapshotRestore {
         DiskFiles.createPrivateDirectory(dataDir.root());
         DiskFiles.createPrivateDirectory(unfinished.member());
         try {
-            Copied restored =
-                    toDatabase(contents, unfinished.database(), StoreFiles.backendConfig(config), members, bump);
+            Copied restored;
+            try (RocksBackend backend = RocksBackend.open(unfinished.database(), StoreFiles.backendConfig(config))) {
+                restored = fill(contents, backend, members, bump);
+                backend.flush();
+            }
             EtcdGuard.install(unfinished);
             DiskFiles.markRestored(unfinished.paths(), record);
             moveIn(unfinished, dataDir);
@@ -114,21 +116,6 @@ public final class SnapshotRestore {
         }
         Mounts.move(restored.member(), dataDir.member());
         DurableFiles.DISK.forceDirectory(dataDir.root());
-    }
-
-    /**
-     * Makes the database of a member in {@code directory}.
-     *
-     * @throws IOException if the contents are invalid; the message names the reason
-     */
-    public static Copied toDatabase(
-            Contents contents, Path directory, BackendConfig config, List<ClusterMember> members, RevisionBump bump)
-            throws IOException {
-        try (RocksBackend backend = RocksBackend.open(directory, config)) {
-            Copied copied = fill(contents, backend, members, bump);
-            backend.flush();
-            return copied;
-        }
     }
 
     /** Makes an empty database that of a restored member. The caller flushes it. */

@@ -19,14 +19,15 @@ class OtherDataTest {
     }
 
     private Optional<Path> nearData(Path mountPoint) {
-        return OtherData.near(volume.resolve("data"), Set.of(mountPoint.toString()));
+        return OtherData.near(volume.resolve("data"), true, Set.of(mountPoint.toString()))
+                .findFirst();
     }
 
     @Test
     void the_data_of_etcd_is_found_above_the_data_dir_but_not_beyond_its_volume() throws IOException {
         create("member/snap", "db");
 
-        assertThat(OtherData.near(volume.resolve("new/data"))).contains(volume);
+        assertThat(OtherData.near(volume.resolve("new/data"), false)).contains(volume);
         assertThat(nearData(volume.resolve("data"))).isEmpty();
     }
 
@@ -34,7 +35,7 @@ class OtherDataTest {
     void data_is_found_below_the_data_dir() throws IOException {
         create("etcd/default.etcd/member/kv", "db-1");
 
-        assertThat(OtherData.near(volume)).contains(volume.resolve("etcd/default.etcd"));
+        assertThat(OtherData.near(volume, false)).contains(volume.resolve("etcd/default.etcd"));
     }
 
     @Test

@@ -19,6 +19,7 @@ import dev.binnacle.store.Permission;
 import dev.binnacle.store.Principal;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.auth.AuthState;
+import dev.binnacle.store.mvcc.RestoredRevision;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.wal.format.WalIdentity;
@@ -138,8 +139,10 @@ class EtcdMigrationTest {
         }
 
         MemberStorage<DurableBackend> storage = etcd.open();
+        boolean isRevisionRaised = RestoredRevision.isProvisional(storage.backend());
         storage.close();
 
+        assertThat(isRevisionRaised).isEqualTo(!hadLeader);
         assertThat(storage.dataDir().origin()).isEqualTo(hadLeader ? Origin.EARLIER : Origin.RESTORED);
         assertThat(storage.dataDir().restoreId() == 0).isEqualTo(hadLeader);
     }

@@ -91,8 +91,7 @@ class EtcdReturnTest {
                 0,
                 new TreeMap<>(),
                 List.of(),
-                0,
-                null);
+                Map.of());
         Files.write(DataDir.at(directory).record(), record.encode());
     }
 

@@ -22,6 +22,7 @@ import dev.binnacle.store.storage.StorageBackend.Size;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -43,7 +44,7 @@ class MemberBackupTest {
 
     private static DataDirRecord recordOf(Origin origin) {
         return new DataDirRecord(
-                0x11, 0, origin, 0, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of(), 0, null);
+                0x11, 0, origin, 0, DataDirRecord.Stage.COMPLETE, 0, new TreeMap<>(), List.of(), Map.of());
     }
 
     @BeforeEach

@@ -85,11 +85,6 @@ public record PeerAddresses(Function<String, Optional<String>> lookup) {
         return byAddress.size() == 1 ? Optional.of(byAddress.get(0)) : Optional.empty();
     }
 
-    /** As {@link #findSelf}, but never finds the original of a copy that runs at other URLs with the former list. */
-    public Optional<ClusterMember> findAtOwnUrls(ReplicaConfig config, List<ClusterMember> members) {
-        return findSelf(config, members).filter(self -> areSame(urlsOf(self), config.peerUrls()));
-    }
-
     public static Set<URI> urlsOf(ClusterMember member) {
         return member.peerUrls().stream().map(URI::create).collect(Collectors.toSet());
     }

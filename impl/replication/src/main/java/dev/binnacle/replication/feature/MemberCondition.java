@@ -69,6 +69,10 @@ public final class MemberCondition {
         dispute = reason;
     }
 
+    public String dispute() {
+        return dispute;
+    }
+
     public String hindrance() {
         if (isDiskHanging) {
             return "the disk of this member does not respond";

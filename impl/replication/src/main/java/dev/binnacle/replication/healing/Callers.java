@@ -5,9 +5,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** The peer URLs of the members that have called this one, of whichever cluster. Thread-safe. */
@@ -16,17 +13,15 @@ public final class Callers implements Consumer<byte[]> {
     private static final int COUNT_MAX = 16;
 
     private final SortedSet<URI> urls = new TreeSet<>();
-    private CompletableFuture<Boolean> firstCall = new CompletableFuture<>();
-    private volatile BooleanSupplier areToldOfRemovals = () -> true;
 
     @Override
     public void accept(byte[] introduction) {
-        Introduction.decode(introduction).map(PeerAdmission::urlsOf).ifPresent(this::add);
+        Introduction.decode(introduction).map(Introduction::urls).ifPresent(this::add);
     }
 
     public synchronized void add(Collection<URI> more) {
-        if (urls.size() < COUNT_MAX && urls.addAll(more)) {
-            firstCall.complete(true);
+        if (urls.size() < COUNT_MAX) {
+            urls.addAll(more);
         }
     }
 
@@ -34,22 +29,6 @@ public final class Callers implements Consumer<byte[]> {
     public synchronized List<URI> take() {
         List<URI> taken = List.copyOf(urls);
         urls.clear();
-        if (firstCall.isDone()) {
-            firstCall = new CompletableFuture<>();
-        }
         return taken;
-    }
-
-    /** Completes when there is something to {@link #take}. */
-    synchronized CompletionStage<?> awaitCall() {
-        return firstCall;
-    }
-
-    void tellOfRemovalsIf(BooleanSupplier condition) {
-        areToldOfRemovals = condition;
-    }
-
-    boolean areToldOfRemovals() {
-        return areToldOfRemovals.getAsBoolean();
     }
 }

@@ -37,7 +37,7 @@ public final class ClientWrites {
                 lastIndexIn(log.entries(), machine),
                 machine.hasClientWrites() ? log.snapshot().index() : 0);
         List<Long> voters =
-                MembershipCodec.membershipOf(storage.membersAfterLog()).voters();
+                MembershipCodec.membershipOf(storage.tableAfterLog().members()).voters();
         boolean wasLeader = log.hardState().votedFor() == storage.serverId()
                 && log.hardState().term() == own.current().newest().term();
         return new LogPosition(
@@ -51,12 +51,11 @@ public final class ClientWrites {
 
     /** The index of the last entry that is a client's write; 0 if there is none. */
     public static long lastIndexIn(List<Entry> entries, StateMachine<?> machine) {
-        for (int i = entries.size() - 1; i >= 0; i--) {
-            if (isWrite(entries.get(i), machine)) {
-                return entries.get(i).index();
-            }
-        }
-        return 0;
+        return entries.reversed().stream()
+                .filter(entry -> isWrite(entry, machine))
+                .mapToLong(Entry::index)
+                .findFirst()
+                .orElse(0);
     }
 
     private static boolean isWrite(Entry entry, StateMachine<?> machine) {

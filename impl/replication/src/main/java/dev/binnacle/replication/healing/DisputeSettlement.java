@@ -1,12 +1,14 @@
 package dev.binnacle.replication.healing;
 
 import dev.binnacle.raft.ServerIds;
+import dev.binnacle.replication.config.Explanations;
 import dev.binnacle.replication.feature.ReplicaContext;
 import dev.binnacle.replication.lineage.Disputes.Dispute;
 import dev.binnacle.replication.lineage.Lineage;
 import dev.binnacle.replication.lineage.LineageGuard;
 import dev.binnacle.replication.peer.PeerRequest;
 import dev.binnacle.replication.peer.PeerRequest.Codec;
+import dev.binnacle.replication.rules.Action;
 import dev.binnacle.replication.rules.DisputeRules;
 import dev.binnacle.replication.runtime.ConditionLog;
 import dev.binnacle.replication.storage.DataLostException;
@@ -34,9 +36,6 @@ final class DisputeSettlement {
     private static final Logger LOG = LoggerFactory.getLogger(DisputeSettlement.class);
     private static final Duration INTERVAL = Duration.ofMillis(500);
     private static final String NOT_SERVING = "no leader with the other log serves and lists this member";
-    private static final String REMEDY =
-            ". Start all members. If the others serve and this member still waits, start it"
-                    + " with an empty data dir. If no member serves, continue with one survivor (--initial-restore=member:NAME@TIME)";
     private static final Codec<Position> POSITION = new Codec<>(Position::encode, Position::decode);
 
     /** Goes to a URL, because the two members refuse each other's handshakes. */
@@ -90,7 +89,7 @@ final class DisputeSettlement {
         Lineage theirs = peer.lineage();
         LineageGuard guard = node.lineage();
         return admission.sharesOrigin(memberId, peer, guard.own().current().sharesElection(theirs, 0))
-                && guard.findsDivergence(peer.serverIdOf(memberId), theirs, isWhole, PeerAdmission.urlsOf(peer));
+                && guard.findsDivergence(peer.serverIdOf(memberId), theirs, isWhole, peer.urls());
     }
 
     private boolean findsDivergence(Position other) {
@@ -119,25 +118,18 @@ final class DisputeSettlement {
     }
 
     private void report(List<Dispute> disputes) {
+        boolean hasLeader = node.state().leadership().isLeaderKnown();
         if (disputes.isEmpty()) {
             obstacle = NOT_SERVING;
-            node.condition().setDispute(node.state().leadership().isLeaderKnown() ? "" : admission.refusal());
+            node.condition().setDispute(hasLeader ? "" : admission.refusal());
             log.end("serves", "no member with a diverged log is in contact any more");
             return;
         }
-        String finding = describe(disputes.get(0));
-        if (node.state().leadership().isLeaderKnown()) {
-            node.condition().setDispute("");
-            log.begin(
-                    "serves",
-                    () -> finding
-                            + ". This member has a leader and goes on. The other member heals, or says in its log what it waits for");
-        } else {
-            String cause = obstacle;
-            String reason = finding + ". This member keeps its files and waits, because " + cause + REMEDY;
-            node.condition().setDispute(reason);
-            log.begin(cause, () -> reason);
-        }
+        String cause = obstacle;
+        String reason =
+                describe(disputes.getFirst()) + Explanations.of(hasLeader ? "dispute.led" : "dispute", any -> cause);
+        node.condition().setDispute(hasLeader ? "" : reason);
+        log.begin(hasLeader ? "serves" : cause, () -> reason);
     }
 
     private String describe(Dispute dispute) {
@@ -180,19 +172,18 @@ final class DisputeSettlement {
         boolean hasRemoved = supporters.stream().anyMatch(node.applier().applied()::isRemovedMember);
         boolean hasLeader = node.state().leadership().isLeaderKnown();
         var action = DisputeRules.decide(node.state().membership().voters(), supporters, hasRemoved, hasLeader);
-        if (action == DisputeRules.Action.GO_ON) {
+        if (action == Action.SERVE) {
             obstacle = "its own log lists other members than the log that serves, and they may have a majority too";
-        } else if (action == DisputeRules.Action.STOP) {
-            admission.giveUp(new DataLostException(
-                    DataLostException.Evidence.OUTGROWN,
-                    describe(dispute) + ". More members serve with the other log, so this member has stopped"
-                            + " serving. Start it with an empty data dir, which drops the writes that only its own log has",
-                    List.of(leaderUrl)));
+        } else if (action == Action.STOP) {
+            String finding = describe(dispute) + Explanations.of("dispute.outgrown", any -> "");
+            admission.giveUp(new DataLostException(action, finding, List.of(leaderUrl)));
         } else {
             fileWorker.execute(() -> {
                 if (canKeepFiles.getAsBoolean()) {
                     admission.giveUp(new DataLostException(
-                            describe(dispute) + ", and a majority serves with the other log", List.of(leaderUrl)));
+                            Action.HEAL,
+                            describe(dispute) + ", and a majority serves with the other log",
+                            List.of(leaderUrl)));
                 } else {
                     obstacle = "its disk has no room for its files beside the data of the majority";
                 }

@@ -5,9 +5,12 @@ import dev.binnacle.replication.config.Release;
 import dev.binnacle.replication.lineage.Lineage;
 import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
 import dev.binnacle.statemachine.codec.CommandReader;
+import dev.binnacle.transport.PeerUrl;
+import java.net.URI;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -34,11 +37,22 @@ record Introduction(
     private static final int URL_BYTES_MAX = 400;
     private static final int FIXED_BYTES = 2 * (Integer.BYTES + Long.BYTES + 1) + Short.BYTES + Long.BYTES + 3;
 
-    /** Says that frames have a checksum of their length. A release that ends before this byte is too old. */
+    /** The previous release refuses a peer that ends before this byte. */
     private static final byte LAST_BYTE = 1;
 
     long serverIdOf(long memberId) {
         return ServerIds.of(memberId, own.generation());
+    }
+
+    /** None if the URL of the sender is not valid. */
+    List<URI> urls() {
+        try {
+            URI url = URI.create(peerUrl);
+            PeerUrl.requireValid(url);
+            return List.of(url);
+        } catch (IllegalArgumentException e) {
+            return List.of();
+        }
     }
 
     byte[] encode() {
@@ -65,7 +79,7 @@ record Introduction(
                 .array();
     }
 
-    /** Returns nothing if the bytes are malformed, or end early, as those of a release that is too old do. */
+    /** Returns nothing if the bytes are malformed. */
     static Optional<Introduction> decode(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         try {
@@ -79,7 +93,6 @@ record Introduction(
                     new Release(text(in, Byte.toUnsignedInt(in.get())), text(in, Byte.toUnsignedInt(in.get())));
             CommandReader rest = new CommandReader(bytes, in.position());
             return Lineage.read(rest)
-                    .filter(lineage -> !rest.isAtEnd())
                     .map(lineage ->
                             new Introduction(own, isNew, expected, hasStarted, url, restoreId, release, lineage));
         } catch (BufferUnderflowException e) {

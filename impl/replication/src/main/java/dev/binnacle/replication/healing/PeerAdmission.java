@@ -1,20 +1,22 @@
 package dev.binnacle.replication.healing;
 
 import dev.binnacle.raft.Invariant;
+import dev.binnacle.replication.config.Explanations;
 import dev.binnacle.replication.config.Release;
 import dev.binnacle.replication.lineage.Lineage;
-import dev.binnacle.replication.rules.AdmissionRules;
-import dev.binnacle.replication.rules.AdmissionRules.Contact;
-import dev.binnacle.replication.rules.AdmissionRules.Stake;
+import dev.binnacle.replication.rules.Action;
+import dev.binnacle.replication.rules.ServingRules;
+import dev.binnacle.replication.rules.ServingRules.Contact;
+import dev.binnacle.replication.rules.ServingRules.Stake;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
+import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.DataLostException;
-import dev.binnacle.replication.storage.DataLostException.Evidence;
 import dev.binnacle.statemachine.members.ClusterMember;
-import dev.binnacle.transport.PeerUrl;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -26,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Binds each Raft server to one data dir. At their first contact two members store each other's data dir id, before
  * they exchange a message. A member that comes with another data dir, or an older generation, is refused and learns
  * that it has lost its data. Members with different restore ids refuse each other.
- * {@link AdmissionRules} decides. Thread-safe.
+ * {@link ServingRules#admit} decides. Thread-safe.
  */
 public final class PeerAdmission {
     private static final Logger LOG = LoggerFactory.getLogger(PeerAdmission.class);
@@ -37,7 +39,7 @@ public final class PeerAdmission {
     private final Supplier<List<ClusterMember>> members;
     private final BooleanSupplier hasWrites;
     private final Consumer<DataLostException> onLoss;
-    private final Callers callers = new Callers();
+
     // Written under the lock. Handshakes of known peers only read, so that they never wait for the disk.
     private volatile DataDirRecord record;
     private volatile boolean isLost;
@@ -69,24 +71,18 @@ public final class PeerAdmission {
         return record;
     }
 
-    Callers callers() {
-        return callers;
+    List<ClusterMember> members() {
+        return members.get();
     }
 
-    boolean hasWrites() {
+    public boolean hasWrites() {
         return hasWrites.getAsBoolean();
     }
 
     byte[] introductionFor(long peerId, Release release, Lineage lineage) {
-        return new Introduction(
-                        own(),
-                        isNew(),
-                        expectedOf(peerId),
-                        hasStarted(peerId),
-                        ownUrl.toASCIIString(),
-                        record.restoreId(),
-                        release,
-                        lineage)
+        String url = ownUrl.toASCIIString();
+        KnownDataDir expected = expectedOf(peerId);
+        return new Introduction(own(), isNew(), expected, hasStarted(peerId), url, record.restoreId(), release, lineage)
                 .encode();
     }
 
@@ -117,24 +113,24 @@ public final class PeerAdmission {
 
     boolean admits(long peerId, byte[] bytes) {
         Introduction peer = Introduction.decode(bytes).orElse(null);
-        if (isLost) {
-            return false;
-        } else if (peer == null) {
-            report("member " + Long.toHexString(peerId) + " is refused, because its release is too old for this one."
-                    + " Upgrade all members to the previous release first, and then to this one");
+        if (isLost || peer == null) {
             return false;
         }
         Contact contact = contactWith(peerId, peer);
-        Supplier<String> finding = () -> "member " + Long.toHexString(peerId) + describe(contact);
-        switch (AdmissionRules.decide(contact, stake())) {
-            case ADMIT -> {
+
+        Action action = ServingRules.admit(stake(), contact);
+        switch (action) {
+            case SERVE -> {
                 refusal = "";
                 return hasMet(peerId, peer) || store(known -> withPeer(known, peerId, peer));
             }
-            case REFUSE -> refuse(contact, finding.get(), peer);
-            case HEAL -> giveUp(new DataLostException(Evidence.PEERS, finding.get(), urlsOf(peer)));
-            case PAUSE -> giveUp(new DataLostException(Evidence.FORMER_CLUSTER, finding.get(), urlsOf(peer)));
-            case START_EMPTY -> giveUp(new DataLostException(Evidence.UNUSED_FILES, finding.get(), urlsOf(peer)));
+            case HEAL, PAUSE, SET_ASIDE -> {
+                String finding = contact == Contact.PEER_RESTORED
+                        ? " has restored data"
+                        : " knows this member with another data dir";
+                giveUp(new DataLostException(action, "member " + Long.toHexString(peerId) + finding, peer.urls()));
+            }
+            default -> refuse(contact, peerId, peer);
         }
         return false;
     }
@@ -142,7 +138,7 @@ public final class PeerAdmission {
     /** A member that believes it is alone must still be able to ask this peer for its data. */
     private static DataDirRecord withPeer(DataDirRecord known, long peerId, Introduction peer) {
         return known.withPeer(peerId, peer.own())
-                .withPeerUrls(known.peerUrls().isEmpty() ? urlsOf(peer) : known.peerUrls());
+                .withPeerUrls(known.peerUrls().isEmpty() ? peer.urls() : known.peerUrls());
     }
 
     private Contact contactWith(long peerId, Introduction peer) {
@@ -162,67 +158,47 @@ public final class PeerAdmission {
         // undo the restore. If the same backup was restored before, m2 even has the same restore id, and only the fact
         // that m1 has never met this data dir of m2 tells them apart.
         if ((record.restoreId() != 0 && !isSameRestore)
-                || (record.origin() == DataDirRecord.Origin.RESTORED && !hasMet(peerId, peer))) {
+                || (record.origin() == Origin.RESTORED && !hasMet(peerId, peer))) {
             return Contact.PRE_RESTORE;
         }
-        // kubeadm's m1 lists only itself,
-        // so after the loss of its disk it has begun a cluster in which m2 is a stranger.
+        // kubeadm's m1 lists only itself, so after the loss of its disk it has begun a cluster in which m2 is a
+        // stranger.
         // A member that has only lost its record has forgotten whom it has met too, but its database still lists m2.
         boolean isStranger = !knows(peerId)
-                && (record.origin() == DataDirRecord.Origin.EMPTY || ClusterMember.find(members.get(), peerId) == null);
+                && (record.origin() == Origin.EMPTY || ClusterMember.find(members.get(), peerId) == null);
         return isStranger ? Contact.STRANGER : Contact.SELF_LOST;
     }
 
     private Stake stake() {
-        // The only member of a cluster can acknowledge a write at any moment, so it must stop before it can decide.
+        // The only member of a cluster can acknowledge a write at any moment, so its survey decides.
         if (record.peers().isEmpty() && members.get().size() == 1) {
-            return Stake.ALONE;
-        }
-        // The emptied m1 and m2 have begun a cluster together. Clients may rely on its writes.
-        if (hasWrites()) {
-            return Stake.WRITES;
+            return Stake.WRITTEN;
+        } else if (hasWrites()) {
+            return Stake.SHARED;
         }
         // m1 has started empty while the restored m2 and m3 were off, and has only the entries from its flags. A member
         // that has served, healed or was restored has more than that, even if it has met nobody.
         boolean isUnused = record.peers().isEmpty()
-                && record.origin() == DataDirRecord.Origin.EMPTY
+                && record.origin() == Origin.EMPTY
                 && record.generation() == 0
                 && members.get().stream().noneMatch(ClusterMember::hasStarted);
-        return isUnused ? Stake.UNUSED : Stake.NO_WRITES;
+        return isUnused ? Stake.UNMET : Stake.UNWRITTEN;
     }
 
-    private static String describe(Contact contact) {
-        return switch (contact) {
-            case PEER_LOST -> " is refused, because it has lost its data, was restored, or has begun another cluster";
-            case PRE_RESTORE -> " is refused, because it knows this member from before the restore";
-            case STRANGER, SELF_LOST -> " knows this member with another data dir";
-            default ->
-                " is refused, because its data has another restore id: only one of the two members was restored, or they"
-                        + " were restored from different backups or with different programs";
-        };
-    }
-
-    private void refuse(Contact contact, String finding, Introduction peer) {
-        String reason = finding + ". Both keep their data. "
-                + (contact == Contact.STRANGER
-                        ? "This member has since acknowledged writes in a cluster of its own. To keep them, stop the former cluster ("
-                                + peer.peerUrl() + "). To give them up, start this member with an"
-                                + " empty data dir while the former members run"
-                        : "Restore the same backup on every member, or start those whose data you no longer want with an"
-                                + " empty data dir");
+    private void refuse(Contact contact, long peerId, Introduction peer) {
+        var values = Map.of("id", Long.toHexString(peerId), "url", peer.peerUrl(), "release", peer.release());
+        refusal = Explanations.of("peer." + contact, values::get);
         // A peer that has lost its data heals by itself, and so does a lone member without writes.
-        if (contact == Contact.PEER_LOST || (contact == Contact.STRANGER && !hasWrites())) {
-            refusal = reason;
-        } else {
-            report(reason);
+        if (!hasReportedRefusal && contact != Contact.PEER_LOST && (contact != Contact.STRANGER || hasWrites())) {
+            hasReportedRefusal = true;
+            LOG.error("{}", refusal);
         }
     }
 
-    private void report(String reason) {
-        refusal = reason;
-        if (!hasReportedRefusal) {
-            hasReportedRefusal = true;
-            LOG.error("{}", reason);
+    /** That member asks for its data. The health checks show this only while there is no leader. */
+    void onLossOf(long memberId) {
+        if (refusal.isEmpty()) {
+            refusal = Explanations.of("peer.asks", id -> Long.toHexString(memberId));
         }
     }
 
@@ -266,22 +242,12 @@ public final class PeerAdmission {
         onLoss.accept(loss);
     }
 
-    static List<URI> urlsOf(Introduction peer) {
-        try {
-            URI url = URI.create(peer.peerUrl());
-            PeerUrl.requireValid(url);
-            return List.of(url);
-        } catch (IllegalArgumentException e) {
-            return List.of();
-        }
-    }
-
     private KnownDataDir own() {
         return new KnownDataDir(record.generation(), record.id());
     }
 
     private boolean isNew() {
-        return record.origin() != DataDirRecord.Origin.EARLIER && record.peers().isEmpty();
+        return record.origin() != Origin.EARLIER && record.peers().isEmpty();
     }
 
     private KnownDataDir expectedOf(long peerId) {
@@ -304,7 +270,8 @@ public final class PeerAdmission {
     }
 
     /** Remembers where the other members are, for the day when the database is lost. */
-    public void setPeerUrls(List<URI> urls) {
+    public void recordMembers(long ownId, List<ClusterMember> all) {
+        List<URI> urls = DataDirRecord.urlsOfOthers(all, ownId);
         if (!urls.equals(record.peerUrls())) {
             store(known -> known.withPeerUrls(urls));
         }

@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads the log again slowly, so that damage is found while the other members are intact and not at the next start. */
-final class PeriodicLogCheck {
+public final class PeriodicLogCheck {
     private static final Logger LOG = LoggerFactory.getLogger(PeriodicLogCheck.class);
     private static final int STEP_BYTES = 512 << 10;
     private static final Duration STEP_INTERVAL = Duration.ofSeconds(1);
@@ -18,12 +18,12 @@ final class PeriodicLogCheck {
     private final Timers timers;
 
     /** @param timers on a worker, which reports the exception of a damaged log */
-    PeriodicLogCheck(WriteAheadLog log, Timers timers) {
+    public PeriodicLogCheck(WriteAheadLog log, Timers timers) {
         this.log = log;
         this.timers = timers;
     }
 
-    void start() {
+    public void start() {
         timers.after(PASS_INTERVAL, this::step);
     }
 

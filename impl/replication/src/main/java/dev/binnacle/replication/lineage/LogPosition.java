@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param lastWriteIndex no later entry is a client's write; 0 if no client has written
  * @param voterCount of the cluster; 0 if this member is no voter, or runs
- * @param wasLeader whether this stopped member has written its last entries as the leader
+ * @param wasLeader whether this member leads, or has written its last entries as the leader before it stopped
  */
 public record LogPosition(
         long clusterId, long restoreId, Lineage lineage, long lastWriteIndex, int voterCount, boolean wasLeader) {

@@ -1,6 +1,8 @@
 package dev.binnacle.replication.membership;
 
+import dev.binnacle.replication.rules.Rescue;
 import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.statemachine.members.ClusterMember;
 import java.io.IOException;
 import java.util.List;
@@ -17,9 +19,26 @@ public interface InitialData {
     }
 
     /** Present if the source is the former data of a member. */
-    default Optional<SurvivorRestore> fromSurvivor() {
+    default Optional<Rescue> rescue() {
         return Optional.empty();
     }
+
+    /** 0 without a rescue. */
+    default long rescuedAtMs() {
+        return rescue().map(Rescue::orderedAtMs).orElse(0L);
+    }
+
+    /** As far as the record tells, because the log may be damaged or locked. */
+    default boolean isRescueDue(Findings files, long nowMs) {
+        long restoredAtMs = files.record() == null ? 0 : files.record().restoredAtMs();
+        return rescue().stream().anyMatch(order -> order.isOutdated(restoredAtMs, 0, nowMs));
+    }
+
+    /** Leaves an empty data dir, and deletes nothing. The survivor later restores from what it has set aside. */
+    default void setAsideForRescue() throws IOException {}
+
+    /** Completes what a crash or a failure has interrupted. Comes before each look at the files. */
+    default void resumeRescue() throws IOException {}
 
     /** Why no cluster may be founded although no member objects, with the remedy. */
     default Optional<String> obstacle() throws IOException {

@@ -1,4 +1,4 @@
-/** The members of a cluster: how a new member gets its identity, and which changes are accepted. */
+/** The members of a cluster: with which data they begin, and which changes are accepted. */
 @NullMarked
 package dev.binnacle.replication.membership;
 

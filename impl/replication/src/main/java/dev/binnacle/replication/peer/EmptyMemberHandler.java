@@ -2,13 +2,18 @@ package dev.binnacle.replication.peer;
 
 import dev.binnacle.raft.Message;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
 import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.transport.PeerHttpResponse;
 import dev.binnacle.transport.Responder;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The peer port of a member that has no data and looks for its cluster. It only says that the member is empty. */
-public record EmptyMemberHandler(PeerRpcCodec.Sender sender, Consumer<byte[]> callers) implements PeerHandler {
+public record EmptyMemberHandler(Supplier<Sender> sender, Consumer<byte[]> callers) implements PeerHandler {
+    /** For a transport that only sends requests. */
+    public static final PeerHandler NONE = new EmptyMemberHandler(() -> Sender.UNKNOWN, introduction -> {});
+
     @Override
     public void onCall(byte[] introduction) {
         callers.accept(introduction);
@@ -17,10 +22,16 @@ public record EmptyMemberHandler(PeerRpcCodec.Sender sender, Consumer<byte[]> ca
     @Override
     public void onRequest(long fromMemberId, int method, byte[] body, Responder responder) {
         if (method == PeerRpcCodec.MEMBERS.method()) {
-            responder.succeed(PeerRpcCodec.MEMBERS.reply().encoder().apply(ClusterMembers.ofEmptyMember(sender)));
+            PeerRpcCodec.MEMBERS.serve(body, (withFlags, callback) -> callback.succeed(reply(withFlags)), responder);
         } else {
             responder.refuse("this member is still starting");
         }
+    }
+
+    private ClusterMembers reply(boolean withFlags) {
+        Sender own = sender.get();
+        Sender plain = new Sender(own.memberId(), own.plan(), own.dataDirs(), own.position());
+        return ClusterMembers.ofEmptyMember(withFlags ? own : plain);
     }
 
     @Override

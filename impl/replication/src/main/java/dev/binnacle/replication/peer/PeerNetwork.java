@@ -104,7 +104,7 @@ public final class PeerNetwork implements AutoCloseable {
         handlers.put(type.method(), (body, responder) -> type.serve(body, handler, responder));
     }
 
-    void onRequest(int method, byte[] body, Responder responder) {
+    public void onRequest(int method, byte[] body, Responder responder) {
         BiConsumer<byte[], Responder> handler = handlers.get(method);
         if (handler == null) {
             responder.refuse("unknown request " + method);

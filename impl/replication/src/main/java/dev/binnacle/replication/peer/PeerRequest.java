@@ -36,7 +36,7 @@ public record PeerRequest<Q, R>(int method, Codec<Q> request, Codec<R> reply) {
     }
 
     /** Passes the outcome of a request that was sent to {@code callback}. */
-    void complete(CompletionStage<byte[]> sent, ResponseCallback<R> callback) {
+    public void complete(CompletionStage<byte[]> sent, ResponseCallback<R> callback) {
         var _ = sent.thenApply(reply.decoder)
                 .whenComplete(
                         (value, exception) -> callback.accept(value, exception == null ? null : failureOf(exception)));

@@ -2,19 +2,19 @@ package dev.binnacle.replication.peer;
 
 import dev.binnacle.replication.lineage.LogPosition;
 import dev.binnacle.replication.peer.PeerRequest.Codec;
-import dev.binnacle.replication.storage.ClusterIds;
 import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.members.MemberCodec;
 import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.statemachine.request.RequestFailure;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +26,7 @@ public final class PeerRpcCodec {
     public static final Codec<Boolean> NOTHING = new Codec<>(value -> new byte[0], bytes -> true);
 
     public static final Codec<Long> LONG = new Codec<>(
-            value -> ByteBuffer.allocate(Long.BYTES).putLong(value).array(),
+            value -> encodeLongs(List.of(value)),
             bytes -> ByteBuffer.wrap(bytes).getLong());
 
     public static final Codec<List<Long>> LONGS = new Codec<>(PeerRpcCodec::encodeLongs, PeerRpcCodec::decodeLongs);
@@ -36,14 +36,15 @@ public final class PeerRpcCodec {
 
     /** The cluster id (8), then each member with its length (4). */
     public static final Codec<ClusterMembers> CLUSTER_MEMBERS =
-            new Codec<>(PeerRpcCodec::encode, PeerRpcCodec::decodeClusterMembers);
+            new Codec<>(PeerRpcCodec::encode, bytes -> decodeClusterMembers(ByteBuffer.wrap(bytes)));
 
     /**
-     * Needs no member id, so that a new member can send it. The request is the byte 1. In the reply, -1 (4), the
-     * restore id of the cluster (8) and the {@link Sender} follow the members.
+     * Needs no member id, so that a new member can send it. The request is the byte 2 if the asker can read the flags
+     * of the sender, and 1 from the previous release. In the reply, -1 (4), the restore id of the cluster (8) and the
+     * {@link Sender} follow the members. Its flags, if there are any, come first: -2 (4), their length (4), their text.
      */
-    public static final PeerRequest<Boolean, ClusterMembers> MEMBERS =
-            new PeerRequest<>(4, new Codec<>(nothing -> new byte[] {1}, bytes -> true), CLUSTER_MEMBERS);
+    public static final PeerRequest<Boolean, ClusterMembers> MEMBERS = new PeerRequest<>(
+            4, new Codec<>(flags -> new byte[] {(byte) (flags ? 2 : 1)}, bytes -> bytes[0] > 1), CLUSTER_MEMBERS);
 
     /**
      * The id of a member that has lost its data, and whether another member knows that it has run → its new generation
@@ -54,6 +55,9 @@ public final class PeerRpcCodec {
 
     /** Refuses {@link #REPLACE_DATA_DIR}: another process runs as the member. */
     public static final RequestFailure ALREADY_RUNNING = RequestFailure.MEMBER_ID_EXISTS;
+
+    private static final int SENDER = -1;
+    private static final int FLAGS = -2;
 
     private PeerRpcCodec() {}
 
@@ -75,17 +79,12 @@ public final class PeerRpcCodec {
     /** The reply to {@link #REPLACE_DATA_DIR}. */
     public record NewGeneration(int generation, ClusterMembers cluster) {
         byte[] encode() {
-            byte[] members = PeerRpcCodec.encode(cluster);
-            return ByteBuffer.allocate(Integer.BYTES + members.length)
-                    .putInt(generation)
-                    .put(members)
-                    .array();
+            return after(generation, PeerRpcCodec.encode(cluster));
         }
 
         public static NewGeneration decode(byte[] body) {
-            return new NewGeneration(
-                    ByteBuffer.wrap(body).getInt(),
-                    decodeClusterMembers(Arrays.copyOfRange(body, Integer.BYTES, body.length)));
+            ByteBuffer buffer = ByteBuffer.wrap(body);
+            return new NewGeneration(buffer.getInt(), decodeClusterMembers(buffer));
         }
     }
 
@@ -94,17 +93,19 @@ public final class PeerRpcCodec {
      *
      * @param plan a hash of the cluster that an empty member would found, or of the token of a running member
      * @param dataDirs that of the sender, and those with which it knows other members, by member id
-     * @param position of the sender's data; null if it has none, and from the previous release
+     * @param position of the sender's data; null if it has none
+     * @param flags from which the plan of a waiting member follows, for messages; may be empty
      */
     public record Sender(
             long memberId,
             long plan,
             Map<Long, KnownDataDir> dataDirs,
-            @Nullable LogPosition position) {
-        public static final Sender UNKNOWN = new Sender(0, 0, Map.of());
+            @Nullable LogPosition position,
+            String flags) {
+        public static final Sender UNKNOWN = new Sender(0, 0, Map.of(), null);
 
-        public Sender(long memberId, long plan, Map<Long, KnownDataDir> dataDirs) {
-            this(memberId, plan, dataDirs, null);
+        public Sender(long memberId, long plan, Map<Long, KnownDataDir> dataDirs, @Nullable LogPosition position) {
+            this(memberId, plan, dataDirs, position, "");
         }
 
         /** Whether the sender is known to have a write that continues the log at {@code other}. */
@@ -116,17 +117,17 @@ public final class PeerRpcCodec {
          * The id (8), the plan (8), a count (4), for each data dir its member (8), generation (4) and id (8), and the
          * position.
          */
-        private byte[] encode() {
-            byte[] rest = position == null ? new byte[0] : position.encode();
-            ByteBuffer buffer =
-                    ByteBuffer.allocate((1 + dataDirs.size()) * (2 * Long.BYTES + Integer.BYTES) + rest.length);
-            buffer.putLong(memberId).putLong(plan).putInt(dataDirs.size());
-            dataDirs.forEach(
-                    (id, known) -> buffer.putLong(id).putInt(known.generation()).putLong(known.id()));
-            return buffer.put(rest).array();
+        private void writeTo(ByteArrayOutputStream out) {
+            out.writeBytes(encodeLongs(List.of(memberId, plan)));
+            out.writeBytes(after(dataDirs.size(), new byte[0]));
+            dataDirs.forEach((id, known) -> {
+                out.writeBytes(encodeLongs(List.of(id)));
+                out.writeBytes(after(known.generation(), encodeLongs(List.of(known.id()))));
+            });
+            out.writeBytes(position == null ? new byte[0] : position.encode());
         }
 
-        private static Sender decode(ByteBuffer buffer) {
+        private static Sender decode(ByteBuffer buffer, String flags) {
             long memberId = buffer.getLong();
             long plan = buffer.getLong();
             Map<Long, KnownDataDir> dataDirs = new TreeMap<>();
@@ -135,7 +136,7 @@ public final class PeerRpcCodec {
             }
             byte[] rest = new byte[buffer.remaining()];
             buffer.get(rest);
-            return new Sender(memberId, plan, dataDirs, rest.length == 0 ? null : LogPosition.decode(rest));
+            return new Sender(memberId, plan, dataDirs, rest.length == 0 ? null : LogPosition.decode(rest), flags);
         }
     }
 
@@ -149,36 +150,6 @@ public final class PeerRpcCodec {
             return new ClusterMembers(0, List.of(), 0, sender);
         }
 
-        /** Whether the sender has no data, and belongs to no cluster. */
-        public boolean isOfEmptyMember() {
-            return clusterId == 0;
-        }
-
-        /** Whether the sender has met this member, or has its published name. */
-        public boolean knows(ClusterMember member) {
-            return member.hasStarted() || sender.dataDirs.containsKey(member.memberId());
-        }
-
-        /**
-         * A cluster stores no token. An id that follows from the token proves that it is the same. A restore or a
-         * change of the members may have left no such id, so the token in the flags of the sender decides then.
-         */
-        public boolean hasToken(String token) {
-            return sender.plan == ClusterIds.ofToken(token)
-                    || members.stream()
-                            .anyMatch(member ->
-                                    member.memberId() == ClusterIds.ofInitialMember(member.peerUrls(), token));
-        }
-
-        /** Whether these members are a majority of the voters. */
-        public boolean isMajority(Collection<Long> memberIds) {
-            List<Long> voters = members.stream()
-                    .filter(member -> !member.isLearner())
-                    .map(ClusterMember::memberId)
-                    .toList();
-            return 2 * voters.stream().filter(memberIds::contains).count() > voters.size();
-        }
-
         /** For the replies to other requests, which have only the members. */
         public ClusterMembers(long clusterId, List<ClusterMember> members) {
             this(clusterId, members, 0, Sender.UNKNOWN);
@@ -186,40 +157,45 @@ public final class PeerRpcCodec {
     }
 
     private static byte[] encode(ClusterMembers cluster) {
-        List<byte[]> encoded = new ArrayList<>();
-        byte[] sender = cluster.sender.equals(Sender.UNKNOWN) ? new byte[0] : cluster.sender.encode();
-        boolean hasSender = sender.length > 0;
-        int size = Long.BYTES + (hasSender ? Integer.BYTES + Long.BYTES : 0) + sender.length;
+        var out = new ByteArrayOutputStream();
+        out.writeBytes(encodeLongs(List.of(cluster.clusterId)));
+        byte[] flags = cluster.sender.flags.getBytes(StandardCharsets.UTF_8);
+        out.writeBytes(flags.length == 0 ? flags : after(FLAGS, after(flags.length, flags)));
         for (ClusterMember member : cluster.members) {
             byte[] bytes = MemberCodec.encode(new MemberCommand.AddMember(member));
-            encoded.add(bytes);
-            size += Integer.BYTES + bytes.length;
+            out.writeBytes(after(bytes.length, bytes));
         }
-        ByteBuffer buffer = ByteBuffer.allocate(size).putLong(cluster.clusterId);
-        encoded.forEach(bytes -> buffer.putInt(bytes.length).put(bytes));
-        if (hasSender) {
-            buffer.putInt(-1).putLong(cluster.restoreId).put(sender);
+        if (!cluster.sender.equals(Sender.UNKNOWN)) {
+            out.writeBytes(after(SENDER, encodeLongs(List.of(cluster.restoreId))));
+            cluster.sender.writeTo(out);
         }
-        return buffer.array();
+        return out.toByteArray();
     }
 
-    private static ClusterMembers decodeClusterMembers(byte[] body) {
-        ByteBuffer buffer = ByteBuffer.wrap(body);
+    private static ClusterMembers decodeClusterMembers(ByteBuffer buffer) {
         long clusterId = buffer.getLong();
         List<ClusterMember> members = new ArrayList<>();
+        String flags = "";
         while (buffer.hasRemaining()) {
-            if (buffer.getInt(buffer.position()) == -1) {
-                long restoreId =
-                        buffer.position(buffer.position() + Integer.BYTES).getLong();
-                return new ClusterMembers(clusterId, members, restoreId, Sender.decode(buffer));
-            }
-            MemberCommand command = MemberCodec.decode(readBytes(buffer), 0);
-            if (!(command instanceof MemberCommand.AddMember add)) {
+            int tag = buffer.mark().getInt();
+            if (tag == SENDER) {
+                return new ClusterMembers(clusterId, members, buffer.getLong(), Sender.decode(buffer, flags));
+            } else if (tag == FLAGS) {
+                flags = new String(readBytes(buffer), StandardCharsets.UTF_8);
+            } else if (MemberCodec.decode(readBytes(buffer.reset()), 0) instanceof MemberCommand.AddMember add) {
+                members.add(add.member());
+            } else {
                 throw new IllegalArgumentException("a list of members contains another command");
             }
-            members.add(add.member());
         }
         return new ClusterMembers(clusterId, members);
+    }
+
+    private static byte[] after(int number, byte[] rest) {
+        return ByteBuffer.allocate(Integer.BYTES + rest.length)
+                .putInt(number)
+                .put(rest)
+                .array();
     }
 
     private static byte[] encodeLongs(List<Long> values) {
@@ -229,11 +205,10 @@ public final class PeerRpcCodec {
     }
 
     private static List<Long> decodeLongs(byte[] body) {
-        List<Long> values = new ArrayList<>();
-        for (ByteBuffer buffer = ByteBuffer.wrap(body); buffer.hasRemaining(); ) {
-            values.add(buffer.getLong());
-        }
-        return values;
+        ByteBuffer buffer = ByteBuffer.wrap(body);
+        return Stream.generate(buffer::getLong)
+                .limit(Math.ceilDiv(body.length, Long.BYTES))
+                .toList();
     }
 
     /** Reads a length (4) and so many bytes. */

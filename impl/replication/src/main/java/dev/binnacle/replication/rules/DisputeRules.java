@@ -7,15 +7,9 @@ import java.util.List;
 public final class DisputeRules {
     private DisputeRules() {}
 
-    public enum Action {
-        /** It serves if its own side has a leader, and otherwise waits. */
-        GO_ON,
-        HEAL,
-        /** It stops serving, and keeps its files, which may have acknowledged writes. */
-        STOP
-    }
-
     /**
+     * With {@link Action#SERVE}, the member serves if its own side has a leader, and otherwise waits.
+     *
      * @param voters in this member's log
      * @param supporters the members that have the other log
      * @param hasRemovedSupporter whether this member's log has removed one of them, and so is the later one
@@ -26,8 +20,8 @@ public final class DisputeRules {
                 voters.stream().filter(voter -> !supporters.contains(voter)).count();
         if (voters.isEmpty() || remainingCount >= Quorum.majorityOf(voters.size())) {
             boolean isOutgrown = supporters.size() > remainingCount && !hasRemovedSupporter;
-            return hasLeader && isOutgrown ? Action.STOP : Action.GO_ON;
+            return hasLeader && isOutgrown ? Action.STOP : Action.SERVE;
         }
-        return hasLeader ? Action.GO_ON : Action.HEAL;
+        return hasLeader ? Action.SERVE : Action.HEAL;
     }
 }

@@ -30,19 +30,6 @@ public final class StartRules {
         INTACT
     }
 
-    public enum Action {
-        /** Runs with these files. A missing database is built from the log, if that has all entries. */
-        OPEN,
-        /** Creates the log, from the flags or by joining the cluster. */
-        CREATE,
-        /** Changes nothing, reports the error, and looks again. */
-        TRY_AGAIN,
-        /** Does not vote. Waits until the files are back or a majority of the other members sends the data. */
-        HEAL,
-        /** Changes nothing and ends, because healing would undo a restore. */
-        REFUSE
-    }
-
     /** spec: LostDisk!Runs. */
     public static Action decide(RecordState record, PartState log, PartState database, boolean forcesNewCluster) {
         if (record == RecordState.UNREADABLE || log == PartState.UNREADABLE || database == PartState.UNREADABLE) {

@@ -1,8 +1,4 @@
-/**
- * Which data counts. Each rule is a pure function, and {@code docs/internals/data-rules.md} explains it. Tests compare
- * that page's tables for a start, a founding, an admission and a lone member with the functions. The rules for disputes
- * and rescues have no such test, and the stories of the simulation check them.
- */
+/** Which data counts, and who may serve, as pure functions. {@code docs/internals/data-rules.md} explains them. */
 @NullMarked
 package dev.binnacle.replication.rules;
 

@@ -8,6 +8,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Ids of clusters and members, computed as in etcd: the first eight bytes of a SHA-1 hash. Members that start with the
@@ -33,12 +34,14 @@ public final class ClusterIds {
         return hash(bytes.array());
     }
 
+    public static long ofMembers(List<ClusterMember> founders) {
+        return ofCluster(founders.stream().map(ClusterMember::memberId).toList());
+    }
+
     /** Is the same for empty members that would found the same cluster, with the data of the same source. */
     public static long ofPlan(List<ClusterMember> members, String source) {
-        return hash(members.stream()
-                        .map(member -> member.memberId() + "=" + member.name() + ",")
-                        .collect(Collectors.joining())
-                + source);
+        Stream<String> names = members.stream().map(member -> member.memberId() + "=" + member.name() + ",");
+        return hash(names.collect(Collectors.joining()) + source);
     }
 
     /** Lets members compare their tokens. Never 0. */
@@ -55,12 +58,9 @@ public final class ClusterIds {
     }
 
     private static long hash(byte[] bytes) {
-        return ByteBuffer.wrap(newDigest().digest(bytes)).getLong();
-    }
-
-    private static MessageDigest newDigest() {
         try {
-            return MessageDigest.getInstance("SHA-1");
+            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-1").digest(bytes))
+                    .getLong();
         } catch (NoSuchAlgorithmException e) {
             throw new AssertionError("every Java runtime has SHA-1", e);
         }

@@ -11,11 +11,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The id of a data dir, and those with which it has met the other members. Log and database carry the same id in a
@@ -28,10 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param formerId the id that log and database may still carry until the record is complete; 0 for no label
  * @param peers by member id
  * @param peerUrls of the other members, to find them when the database is lost
- * @param restoredAtMs when a member of a restored cluster got these files, or the time in the order of the rescue under
- *     which they were restored or have run; 0 if that is unknown
- * @param rival the peer URL of a member whose cluster has stopped this lone member; null if none has. The previous
- *     release ignores that line
+ * @param notes each is a line of its own, which a release that does not know it ignores
  */
 public record DataDirRecord(
         long id,
@@ -40,10 +35,9 @@ public record DataDirRecord(
         long restoreId,
         Stage stage,
         long formerId,
-        SortedMap<Long, KnownDataDir> peers,
+        Map<Long, KnownDataDir> peers,
         List<URI> peerUrls,
-        long restoredAtMs,
-        @Nullable URI rival) {
+        Map<Note, String> notes) {
     private static final String FIRST_WORDS = "binnacle data dir, version ";
     private static final int VERSION = 2;
 
@@ -68,18 +62,33 @@ public record DataDirRecord(
         REPLACING
     }
 
+    /** What a start must remember of earlier ones. */
+    public enum Note {
+        /** When a member of a restored cluster got these files, or the time of the rescue under which they have run. */
+        RESTORED_AT,
+        /** The peer URL of a member whose cluster has stopped this lone member. */
+        RIVAL,
+        /** {@code --force-new-cluster} has acted, and every run since has had it, so it may be a leftover. */
+        FORCE_FLAG,
+        /** Such a flag has made this cluster of one, or its former cluster has run since. */
+        DOUBTED,
+        /** This member was the survivor of the rescue that has made these files. */
+        RESCUED
+    }
+
     /** @param id 0 if it is unknown */
     public record KnownDataDir(int generation, long id) {}
 
     public DataDirRecord {
         peers = Collections.unmodifiableSortedMap(new TreeMap<>(peers));
         peerUrls = List.copyOf(peerUrls);
+        notes = Collections.unmodifiableSortedMap(new TreeMap<>(notes));
     }
 
     /** A record with a new id, in the stage {@link Stage#CREATING}. */
     public static DataDirRecord create(RandomGenerator random, int generation, Origin origin, List<URI> peerUrls) {
-        return new DataDirRecord(
-                random.nextLong() | 1, generation, origin, 0, Stage.CREATING, 0, new TreeMap<>(), peerUrls, 0, null);
+        long id = random.nextLong() | 1;
+        return new DataDirRecord(id, generation, origin, 0, Stage.CREATING, 0, Map.of(), peerUrls, Map.of());
     }
 
     public Label label() {
@@ -87,39 +96,26 @@ public record DataDirRecord(
     }
 
     DataDirRecord withStage(Stage next, long labelledId) {
-        return new DataDirRecord(
-                id, generation, origin, restoreId, next, labelledId, peers, peerUrls, restoredAtMs, rival);
+        return new DataDirRecord(id, generation, origin, restoreId, next, labelledId, peers, peerUrls, notes);
     }
 
     DataDirRecord withRestoreId(long next) {
-        return new DataDirRecord(id, generation, origin, next, stage, formerId, peers, peerUrls, restoredAtMs, rival);
+        return new DataDirRecord(id, generation, origin, next, stage, formerId, peers, peerUrls, notes);
     }
 
     public DataDirRecord withPeer(long memberId, KnownDataDir dataDir) {
-        SortedMap<Long, KnownDataDir> more = new TreeMap<>(peers);
+        Map<Long, KnownDataDir> more = new TreeMap<>(peers);
         more.put(memberId, dataDir);
-        return new DataDirRecord(
-                id, generation, origin, restoreId, stage, formerId, more, peerUrls, restoredAtMs, rival);
+        return withPeers(more);
     }
 
     /** The record of the same data dir, once a backup has been restored into it. */
     public DataDirRecord restored() {
-        return new DataDirRecord(
-                id, generation, Origin.RESTORED, 0, stage, formerId, peers, peerUrls, restoredAtMs, rival);
+        return new DataDirRecord(id, generation, Origin.RESTORED, 0, stage, formerId, peers, peerUrls, notes);
     }
 
     public DataDirRecord withPeers(Map<Long, KnownDataDir> dataDirs) {
-        return new DataDirRecord(
-                id,
-                generation,
-                origin,
-                restoreId,
-                stage,
-                formerId,
-                new TreeMap<>(dataDirs),
-                peerUrls,
-                restoredAtMs,
-                rival);
+        return new DataDirRecord(id, generation, origin, restoreId, stage, formerId, dataDirs, peerUrls, notes);
     }
 
     /** The data dirs of the other members, and this one under {@code memberId}. */
@@ -128,16 +124,31 @@ public record DataDirRecord(
     }
 
     public DataDirRecord withPeerUrls(List<URI> urls) {
-        return new DataDirRecord(id, generation, origin, restoreId, stage, formerId, peers, urls, restoredAtMs, rival);
+        return new DataDirRecord(id, generation, origin, restoreId, stage, formerId, peers, urls, notes);
     }
 
     public DataDirRecord restoredAt(long timeMs) {
-        return new DataDirRecord(id, generation, origin, restoreId, stage, formerId, peers, peerUrls, timeMs, rival);
+        return with(Note.RESTORED_AT, timeMs == 0 ? "" : Long.toString(timeMs));
     }
 
-    DataDirRecord withRival(URI url) {
-        return new DataDirRecord(
-                id, generation, origin, restoreId, stage, formerId, peers, peerUrls, restoredAtMs, url);
+    /** 0 if it is unknown. */
+    public long restoredAtMs() {
+        return Long.parseLong(notes.getOrDefault(Note.RESTORED_AT, "0"));
+    }
+
+    public boolean has(Note note) {
+        return notes.containsKey(note);
+    }
+
+    public DataDirRecord with(Note note, boolean holds) {
+        return with(note, holds ? "yes" : "");
+    }
+
+    /** @param word empty to take the note away */
+    DataDirRecord with(Note note, String word) {
+        Map<Note, String> next = new TreeMap<>(notes);
+        next.compute(note, (any, former) -> word.isEmpty() ? null : word);
+        return new DataDirRecord(id, generation, origin, restoreId, stage, formerId, peers, peerUrls, next);
     }
 
     /** Whether the log or the database with this label is a part of this data dir. */
@@ -148,24 +159,22 @@ public record DataDirRecord(
     }
 
     public byte[] encode() {
-        StringBuilder text = new StringBuilder(FIRST_WORDS + VERSION)
-                .append("\nid ")
-                .append(Long.toHexString(id))
-                .append("\ngeneration ")
-                .append(generation)
-                .append("\norigin ")
-                .append(origin.name().toLowerCase(Locale.ROOT))
-                .append("\nhistory ")
-                .append(Long.toHexString(restoreId))
-                .append("\nstage ")
-                .append(stage.name().toLowerCase(Locale.ROOT))
-                .append("\nformer-id ")
-                .append(Long.toHexString(formerId))
-                .append(restoredAtMs == 0 ? "\n" : "\nrestored-at " + restoredAtMs + "\n");
-        peers.forEach((memberId, known) -> text.append("peer " + Long.toHexString(memberId) + " " + known.generation
-                + " " + Long.toHexString(known.id) + "\n"));
-        peerUrls.forEach(url -> text.append("url ").append(url).append('\n'));
-        return ChecksummedText.encode(text + (rival == null ? "" : "rival " + rival + "\n"));
+        List<String> lines =
+                new ArrayList<>(List.of(FIRST_WORDS + VERSION, "id " + hex(id), "generation " + generation));
+        lines.addAll(List.of("origin " + wordOf(origin), "history " + hex(restoreId), "stage " + wordOf(stage)));
+        lines.add("former-id " + hex(formerId));
+        notes.forEach((note, word) -> lines.add(wordOf(note) + " " + word));
+        peers.forEach((peer, known) -> lines.add("peer " + hex(peer) + " " + known.generation + " " + hex(known.id)));
+        peerUrls.forEach(url -> lines.add("url " + url));
+        return ChecksummedText.encode(String.join("\n", lines) + "\n");
+    }
+
+    private static String wordOf(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    private static String hex(long number) {
+        return Long.toHexString(number);
     }
 
     /**
@@ -182,7 +191,7 @@ public record DataDirRecord(
             throw new StartException("the data dir was written by a later release; start that release or a newer one");
         }
         Map<String, String> fields = new HashMap<>(Map.of("history", "0", "stage", "labelling", "former-id", "0"));
-        SortedMap<Long, KnownDataDir> peers = new TreeMap<>();
+        Map<Long, KnownDataDir> peers = new TreeMap<>();
         List<URI> urls = new ArrayList<>();
         for (String line : content.lines().toList()) {
             String[] words = line.split(" ", -1);
@@ -195,6 +204,10 @@ public record DataDirRecord(
         if (fields.replace("origin", "replacing", "empty")) { // version 1 has this stage as an origin
             fields.put("stage", "replacing");
         }
+        Map<Note, String> notes = new TreeMap<>();
+        for (Note note : Note.values()) {
+            notes.compute(note, (any, none) -> fields.get(wordOf(note)));
+        }
         UnaryOperator<String> field =
                 name -> Objects.requireNonNull(fields.get(name), name).toUpperCase(Locale.ROOT);
         return Optional.of(new DataDirRecord(
@@ -206,8 +219,7 @@ public record DataDirRecord(
                 hex(field.apply("former-id")),
                 peers,
                 urls,
-                Long.parseLong(fields.getOrDefault("restored-at", "0")),
-                fields.containsKey("rival") ? URI.create(fields.get("rival")) : null));
+                notes));
     }
 
     private static long hex(String digits) {

@@ -1,5 +1,6 @@
 package dev.binnacle.replication.storage;
 
+import dev.binnacle.replication.rules.Action;
 import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.log.RecoveredLog;
@@ -12,42 +13,29 @@ import org.jspecify.annotations.Nullable;
 public final class DataLostException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private final Evidence evidence;
+    private final Action action;
     private final transient List<URI> witnesses;
+    private final boolean isOfFiles;
 
-    /** What shows the loss. */
-    public enum Evidence {
-        /** The files are missing, damaged, or do not belong together. They may come back. */
-        FILES,
-        /** The files are in order, but other members know that they are not the newest ones of this member. */
-        PEERS,
-        /** As {@link #PEERS}, but the member has begun a new, empty cluster with other members. */
-        FORMER_CLUSTER,
-        /** No client has written to the member. It sets its files aside, and looks for its cluster again. */
-        UNUSED_FILES,
-        /** The member serves with a log that its cluster has outgrown. Only an operator may give up its writes. */
-        OUTGROWN
+    private DataLostException(Action action, String finding, List<URI> witnesses, boolean isOfFiles) {
+        super(finding);
+        this.action = action;
+        this.witnesses = List.copyOf(witnesses);
+        this.isOfFiles = isOfFiles;
     }
 
-    /** @param finding has no remedy, here and below */
-    public DataLostException(Evidence evidence, String finding, List<URI> witnesses) {
-        super(finding);
-        this.evidence = evidence;
-        this.witnesses = List.copyOf(witnesses);
+    /** The members with these peer URLs know that the files are not the newest ones. The finding has no remedy. */
+    public DataLostException(Action action, String finding, List<URI> witnesses) {
+        this(action, finding, witnesses, false);
     }
 
     /** A loss that the leader has noticed. */
     public DataLostException(String finding) {
-        this(finding, List.of());
-    }
-
-    /** A loss that the members with these peer URLs have noticed. */
-    public DataLostException(String finding, List<URI> witnesses) {
-        this(Evidence.PEERS, finding, witnesses);
+        this(Action.HEAL, finding, List.of());
     }
 
     public static DataLostException ofFiles(String finding) {
-        return new DataLostException(Evidence.FILES, finding, List.of());
+        return new DataLostException(Action.HEAL, finding, List.of(), true);
     }
 
     /** @param context begins the finding; may be empty */
@@ -56,8 +44,14 @@ public final class DataLostException extends RuntimeException {
                 + ", and the log begins after entry " + log.snapshot().index());
     }
 
-    public Evidence evidence() {
-        return evidence;
+    /** What the rule that has found the loss tells the member to do. */
+    public Action action() {
+        return action;
+    }
+
+    /** Whether the files are missing, damaged, or do not belong together. They may come back. */
+    public boolean isOfFiles() {
+        return isOfFiles;
     }
 
     public List<URI> witnesses() {

@@ -2,9 +2,11 @@ package dev.binnacle.replication.storage;
 
 import dev.binnacle.replication.config.MemberPaths;
 import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.rules.Action;
 import dev.binnacle.replication.rules.StartRules;
 import dev.binnacle.replication.rules.StartRules.PartState;
 import dev.binnacle.replication.rules.StartRules.RecordState;
+import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.MemberFiles.Part;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.storage.BackendException;
@@ -43,19 +45,21 @@ public record Findings(
     /** Only what is seen twice counts, so that no single failed call or wrong read decides anything. */
     static Findings of(MemberFiles<?> files, MemberPaths places) throws StartException {
         Findings first = lookOnce(files, places);
-        Findings second = first.isUnreadable() ? first : lookOnce(files, places);
-        return second.isUnreadable() || second.equals(first)
+        Findings second = first.log == PartState.UNREADABLE ? first : lookOnce(files, places);
+        return second.log == PartState.UNREADABLE || second.equals(first)
                 ? second
                 : unreadable("its files have changed between two reads");
+    }
+
+    /** Of files that are open. */
+    public static Findings of(DataDirRecord record, WalIdentity identity) {
+        return new Findings(
+                RecordState.IN_USE, PartState.INTACT, PartState.INTACT, record, identity, record.label(), "");
     }
 
     private static Findings unreadable(String problem) {
         return new Findings(
                 RecordState.UNREADABLE, PartState.UNREADABLE, PartState.UNREADABLE, null, null, Label.NONE, problem);
-    }
-
-    private boolean isUnreadable() {
-        return recordState == RecordState.UNREADABLE;
     }
 
     private static Findings lookOnce(MemberFiles<?> files, MemberPaths places) throws StartException {
@@ -85,12 +89,10 @@ public record Findings(
         if (bytes.filter(Label::isOfLaterRelease).isPresent()) {
             throw new StartException("the data dir was written by a later release; start that release or a newer one");
         }
-        return (bytes.isEmpty() ? Optional.of(Label.NONE) : Label.decode(bytes.get()))
-                .map(label -> new Found(PartState.INTACT, label, ""))
-                .orElseGet(() -> new Found(
-                        PartState.DAMAGED,
-                        Label.NONE,
-                        "the file with the id of the " + part.name().toLowerCase(Locale.ROOT) + " is damaged"));
+        Optional<Label> label = bytes.isEmpty() ? Optional.of(Label.NONE) : Label.decode(bytes.get());
+        String problem = "the file with the id of the " + part.name().toLowerCase(Locale.ROOT) + " is damaged";
+        return label.map(intact -> new Found(PartState.INTACT, intact, ""))
+                .orElse(new Found(PartState.DAMAGED, Label.NONE, problem));
     }
 
     private static Findings compare(
@@ -134,12 +136,10 @@ public record Findings(
         return switch (record.stage()) {
             case REPLACING -> RecordState.REPLACING;
             case LABELLING, COMPLETE -> RecordState.IN_USE;
-            case CREATING -> {
-                if (record.origin() == DataDirRecord.Origin.RESTORED) {
-                    yield RecordState.RESTORED;
-                }
-                yield record.generation() > 0 ? RecordState.REPLACING : RecordState.NEW;
-            }
+            case CREATING ->
+                record.origin() == Origin.RESTORED
+                        ? RecordState.RESTORED
+                        : record.generation() > 0 ? RecordState.REPLACING : RecordState.NEW;
         };
     }
 
@@ -154,8 +154,17 @@ public record Findings(
         }
     }
 
-    public StartRules.Action action(boolean forcesNewCluster) {
+    public Action action(boolean forcesNewCluster) {
         return StartRules.decide(recordState, log, database, forcesNewCluster);
+    }
+
+    /** Whether a start would neither heal nor ask the other members. */
+    public boolean canStart() {
+        return action(false) == Action.OPEN || recordState == RecordState.RESTORED;
+    }
+
+    public boolean began(Origin origin) {
+        return record != null && record.origin() == origin;
     }
 
     /** The id of the data dir; 0 if no file tells it. */
@@ -172,11 +181,11 @@ public record Findings(
     public boolean isEmpty() {
         return record == null
                 ? log == PartState.ABSENT && database == PartState.ABSENT
-                : recordState == RecordState.NEW && record.origin() == DataDirRecord.Origin.EMPTY;
+                : recordState == RecordState.NEW && record.origin() == Origin.EMPTY;
     }
 
     /** Whether the member has joined a restored cluster, so that it must not begin a new one from its flags. */
     public boolean hasJoinedRestoredCluster() {
-        return record != null && record.origin() == DataDirRecord.Origin.EMPTY && record.restoreId() != 0;
+        return began(Origin.EMPTY) && restoreId() != 0;
     }
 }

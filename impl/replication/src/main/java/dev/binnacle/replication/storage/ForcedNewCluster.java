@@ -1,6 +1,7 @@
 package dev.binnacle.replication.storage;
 
 import dev.binnacle.raft.ConfigurationChange;
+import dev.binnacle.raft.ConfigurationChange.Kind;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
@@ -8,7 +9,6 @@ import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.ServerIds;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.statemachine.members.ClusterMember;
-import dev.binnacle.statemachine.members.MemberCodec;
 import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.wal.log.RecoveredLog;
 import dev.binnacle.wal.log.WriteAheadLog;
@@ -32,34 +32,18 @@ public final class ForcedNewCluster {
     private final List<Entry> entries = new ArrayList<>();
     private Membership membership;
 
-    private ForcedNewCluster(RecoveredLog log, int generation, List<ClusterMember> members) {
+    /**
+     * Reads the log, and changes nothing.
+     *
+     * @param members those in the database
+     * @throws StartException if this member was removed from its cluster
+     */
+    public ForcedNewCluster(RecoveredLog log, int generation, List<ClusterMember> members) throws StartException {
         members.forEach(member -> memberIds.add(member.memberId()));
         this.log = log;
         this.serverId = ServerIds.of(log.identity().memberId(), generation);
         this.term = log.hardState().term() + 1;
         this.membership = log.snapshot().membership();
-    }
-
-    /**
-     * Changes {@code wal} and returns its new content. Returns {@code recovered} if this member already is the only
-     * one.
-     *
-     * @param members those in the database
-     * @throws StartException if this member was removed from its cluster
-     */
-    public static RecoveredLog apply(
-            WriteAheadLog wal, RecoveredLog recovered, int generation, List<ClusterMember> members)
-            throws StartException {
-        return new ForcedNewCluster(recovered, generation, members).apply(wal);
-    }
-
-    /** Fails as {@link #apply} would, and changes nothing. */
-    public static void requireMember(RecoveredLog recovered, int generation, List<ClusterMember> members)
-            throws StartException {
-        new ForcedNewCluster(recovered, generation, members).readLog();
-    }
-
-    private void readLog() throws StartException {
         keepEntries();
         if (!membership.contains(serverId)) {
             throw new StartException("--force-new-cluster: this member was removed from its cluster; restore a new one"
@@ -67,8 +51,8 @@ public final class ForcedNewCluster {
         }
     }
 
-    private RecoveredLog apply(WriteAheadLog wal) throws StartException {
-        readLog();
+    /** Changes {@code wal} and returns its new content. Changes nothing if this member already is the only one. */
+    public RecoveredLog apply(WriteAheadLog wal) {
         List<Long> others =
                 membership.all().stream().filter(other -> other != serverId).toList();
         if (others.isEmpty()) {
@@ -77,16 +61,11 @@ public final class ForcedNewCluster {
         int keptCount = entries.size();
         if (membership.isLearner(serverId)) {
             append(
-                    ConfigurationChange.Kind.PROMOTE,
+                    Kind.PROMOTE,
                     serverId,
                     new MemberCommand.PromoteMember(log.identity().memberId()));
         }
-        for (long other : others) {
-            append(
-                    ConfigurationChange.Kind.REMOVE,
-                    other,
-                    new MemberCommand.RemoveMember(ServerIds.find(other, memberIds)));
-        }
+        others.forEach(id -> append(Kind.REMOVE, id, new MemberCommand.RemoveMember(ServerIds.find(id, memberIds))));
         HardState hardState = new HardState(term, serverId, lastIndex());
         wal.append(hardState, entries.subList(keptCount, entries.size()));
         wal.force();
@@ -116,10 +95,8 @@ public final class ForcedNewCluster {
         }
     }
 
-    private void append(ConfigurationChange.Kind kind, long changedId, MemberCommand command) {
-        byte[] context = ProposalHeader.prepend(ProposalHeader.NO_PROPOSER, 0, MemberCodec.encode(command));
-        ConfigurationChange change = new ConfigurationChange(kind, changedId, context);
-        entries.add(new Entry(lastIndex() + 1, term, EntryKind.CONFIGURATION, change.encode()));
+    private void append(Kind kind, long changedId, MemberCommand command) {
+        entries.add(InitialState.entryOf(lastIndex() + 1, term, kind, changedId, command));
     }
 
     private long lastIndex() {

@@ -1,6 +1,7 @@
 package dev.binnacle.replication.storage;
 
 import dev.binnacle.raft.ConfigurationChange;
+import dev.binnacle.raft.ConfigurationChange.Kind;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.HardState;
@@ -11,10 +12,10 @@ import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.members.MemberCodec;
 import dev.binnacle.statemachine.members.MemberCommand;
+import dev.binnacle.statemachine.members.MemberTable;
 import dev.binnacle.wal.format.WalIdentity;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,10 +48,11 @@ public record InitialState(
         return new InitialState(identity, members, entries, restoreId, others);
     }
 
-    /**
-     * The first entries count as committed, because all members start with the same flags and so with the same
-     * entries.
-     */
+    public List<URI> otherUrls() {
+        return DataDirRecord.urlsOfOthers(members, identity.memberId());
+    }
+
+    /** The first entries count as committed, because all members start with the same flags and so with the same entries. */
     public HardState hardState() {
         return entries.isEmpty() ? HardState.INITIAL : new HardState(1, HardState.NONE, entries.size());
     }
@@ -61,12 +63,17 @@ public record InitialState(
     }
 
     public static InitialState ofNewCluster(ReplicaConfig config, PeerAddresses addresses) throws StartException {
-        checkOwnName(config, addresses);
-        checkDistinctUrls(config.cluster().initialMembers());
-        return createCluster(config);
-    }
-
-    private static void checkDistinctUrls(Map<String, List<URI>> initial) throws StartException {
+        Map<String, List<URI>> initial = config.cluster().initialMembers();
+        String name = config.cluster().memberName();
+        List<URI> own = initial.get(name);
+        if (own == null) {
+            throw new StartException("couldn't find local name \"" + name + "\" in the initial cluster configuration; "
+                    + "--initial-cluster must list every member as name=URL, including this one");
+        } else if (!addresses.areSame(own, config.peerUrls())) {
+            throw new StartException(
+                    "--initial-cluster has " + name + "=" + join(own) + " but --initial-advertise-peer-urls" + " is "
+                            + join(config.peerUrls()) + "; the two must name the same URLs");
+        }
         Set<URI> seen = new HashSet<>();
         for (URI url : initial.values().stream()
                 .flatMap(urls -> urls.stream().distinct())
@@ -76,66 +83,44 @@ public record InitialState(
                         "the initial cluster has the duplicate url " + url + "; give each member its own");
             }
         }
+        return ofFlags(config);
     }
 
-    /** Fails unless {@code --initial-cluster} lists this member with its peer URLs. */
-    private static void checkOwnName(ReplicaConfig config, PeerAddresses addresses) throws StartException {
-        Map<String, List<URI>> initial = config.cluster().initialMembers();
-        String name = config.cluster().memberName();
-        List<URI> own = initial.get(name);
-        if (own == null) {
-            throw new StartException("couldn't find local name \"" + name + "\" in the initial cluster configuration; "
-                    + "--initial-cluster must list every member as name=URL, including this one");
-        }
-        if (!addresses.areSame(own, config.peerUrls())) {
-            throw new StartException("--initial-cluster has " + name + "=" + join(own)
-                    + " but --initial-advertise-peer-urls is "
-                    + join(config.peerUrls())
-                    + "; the two must name the same URLs");
-        }
+    /** For flags that {@link #ofNewCluster} has checked. */
+    public static InitialState ofFlags(ReplicaConfig config) {
+        Map<String, ClusterMember> byName = new TreeMap<>();
+        config.cluster().initialMembers().forEach((name, urls) -> {
+            long id = ClusterIds.ofInitialMember(sorted(urls), config.cluster().token());
+            byName.put(name, new ClusterMember(id, name, sorted(urls), List.of(), false));
+        });
+        List<ClusterMember> members = new MemberTable(List.copyOf(byName.values()), Set.of()).members();
+        ClusterMember self = byName.get(config.cluster().memberName());
+        var identity = new WalIdentity(ClusterIds.ofMembers(members), self == null ? 0 : self.memberId());
+        return new InitialState(identity, members, firstEntries(members), 0);
     }
 
-    private static InitialState createCluster(ReplicaConfig config) {
-        String token = config.cluster().token();
-        List<ClusterMember> members = new ArrayList<>();
-        long ownId = 0;
-        for (Map.Entry<String, List<URI>> each :
-                config.cluster().initialMembers().entrySet()) {
-            List<String> peerUrls = sorted(each.getValue());
-            ClusterMember member = new ClusterMember(
-                    ClusterIds.ofInitialMember(peerUrls, token), each.getKey(), peerUrls, List.of(), false);
-            members.add(member);
-            if (each.getKey().equals(config.cluster().memberName())) {
-                ownId = member.memberId();
-            }
-        }
-        members.sort(Comparator.comparing(ClusterMember::memberId, Long::compareUnsigned));
-        long clusterId = ClusterIds.ofCluster(
-                members.stream().map(ClusterMember::memberId).toList());
-        return new InitialState(new WalIdentity(clusterId, ownId), members, firstEntries(members), 0);
-    }
-
-    /**
-     * One entry per initial member, the same on every member, so that the log contains every change of the
-     * membership.
-     */
+    /** One entry per initial member, the same on every member, so that the log contains every change of the members. */
     private static List<Entry> firstEntries(List<ClusterMember> members) {
         List<Entry> entries = new ArrayList<>();
         for (ClusterMember member : members) {
-            byte[] context = ProposalHeader.prepend(
-                    ProposalHeader.NO_PROPOSER, 0, MemberCodec.encode(new MemberCommand.AddMember(member)));
-            ConfigurationChange change =
-                    new ConfigurationChange(ConfigurationChange.Kind.ADD_VOTER, member.memberId(), context);
-            entries.add(new Entry(entries.size() + 1L, 1, EntryKind.CONFIGURATION, change.encode()));
+            entries.add(entryOf(
+                    entries.size() + 1L, 1, Kind.ADD_VOTER, member.memberId(), new MemberCommand.AddMember(member)));
         }
         return entries;
+    }
+
+    /** A change of the members that no client has proposed. */
+    static Entry entryOf(long index, long term, Kind kind, long serverId, MemberCommand command) {
+        byte[] context = ProposalHeader.prepend(ProposalHeader.NO_PROPOSER, 0, MemberCodec.encode(command));
+        return new Entry(
+                index, term, EntryKind.CONFIGURATION, new ConfigurationChange(kind, serverId, context).encode());
     }
 
     private static List<String> sorted(List<URI> urls) {
         return urls.stream().map(URI::toString).sorted().toList();
     }
 
-    private static String join(List<URI> urls) {
+    public static String join(List<URI> urls) {
         return String.join(",", sorted(urls));
     }
 }

@@ -28,36 +28,19 @@ public record MemberStorage<D extends DurableState>(
         WriteAheadLog wal,
         D backend,
         RecoveredLog recovered,
-        List<ClusterMember> initialMembers) {
+        List<ClusterMember> initialMembers)
+        implements AutoCloseable {
     /** Returns a copy without the recovered entries, which may take much memory. */
     public MemberStorage<D> withoutEntries() {
-        var empty = new RecoveredLog(recovered.hardState(), recovered.snapshot(), List.of(), recovered.identity());
-        return new MemberStorage<>(identity, dataDir, wal, backend, empty, initialMembers);
+        return with(dataDir, recovered.hardState(), List.of());
     }
 
-    /** Enters a later term without a vote, as Raft allows at any time. Closes the files if that fails. */
-    public MemberStorage<D> withTermAtLeast(long term) {
-        if (term <= recovered.hardState().term()) {
-            return this;
-        }
-        HardState raised =
-                new HardState(term, HardState.NONE, recovered.hardState().commitIndex());
-        try {
-            wal.append(raised, List.of());
-            wal.force();
-        } catch (RuntimeException e) {
-            close();
-            throw e;
-        }
-        var log = new RecoveredLog(raised, recovered.snapshot(), recovered.entries(), recovered.identity());
-        return new MemberStorage<>(identity, dataDir, wal, backend, log, initialMembers);
+    MemberStorage<D> with(DataDirRecord record, HardState state, List<Entry> entries) {
+        var log = new RecoveredLog(state, recovered.snapshot(), entries, recovered.identity());
+        return new MemberStorage<>(identity, record, wal, backend, log, initialMembers);
     }
 
     /** The members as they will be if all entries of the log are applied. */
-    public List<ClusterMember> membersAfterLog() {
-        return tableAfterLog().members();
-    }
-
     public MemberTable tableAfterLog() {
         AppliedState applied = backend.applied();
         MemberTable table = applied.table();
@@ -81,11 +64,16 @@ public record MemberStorage<D extends DurableState>(
                 .orElse(0);
     }
 
+    public long term() {
+        return recovered.hardState().term();
+    }
+
     /** The id of this member in Raft. */
     public long serverId() {
         return ServerIds.of(identity.memberId(), dataDir.generation());
     }
 
+    @Override
     public void close() {
         backend.close();
         wal.close();

@@ -40,12 +40,8 @@ public final class MembershipCodec {
         return buffer.putLong(databaseSizeBytes).array();
     }
 
-    /** The size of the database; 0 if a leader of an earlier release did not state it. */
     public static long databaseSizeBytes(byte[] bytes) {
-        ByteBuffer buffer = ByteBuffer.wrap(bytes);
-        decodeIds(buffer);
-        decodeIds(buffer);
-        return buffer.remaining() < Long.BYTES ? 0 : buffer.getLong();
+        return ByteBuffer.wrap(bytes).getLong(endOffset(bytes) - Long.BYTES);
     }
 
     /** Where the bytes of {@link #encode} end in the header of a snapshot.  */

@@ -1,19 +1,22 @@
 package dev.binnacle.replication.storage;
 
+import dev.binnacle.raft.HardState;
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.replication.config.PeerAddresses;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.rules.Action;
 import dev.binnacle.replication.rules.StartRules;
 import dev.binnacle.replication.rules.StartRules.PartState;
 import dev.binnacle.replication.rules.StartRules.RecordState;
+import dev.binnacle.replication.storage.DataDirRecord.Note;
 import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.DataDirRecord.Stage;
-import dev.binnacle.replication.storage.DataLostException.Evidence;
 import dev.binnacle.replication.storage.MemberFiles.Part;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.storage.AppliedState;
 import dev.binnacle.statemachine.storage.DurableState;
+import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.WalIdentity;
 import dev.binnacle.wal.log.LogReconciliation;
 import dev.binnacle.wal.log.RecoveredLog;
@@ -42,7 +45,6 @@ public final class StorageOpener<D extends DurableState> {
     private final RandomGenerator random;
     private final LongSupplier wallTimeMs;
     private boolean forcesNewCluster;
-    private Force force = Force.NONE;
 
     public StorageOpener(ReplicaConfig config, MemberFiles<D> files, RandomGenerator random) {
         this(config, files, random, () -> 0);
@@ -64,25 +66,13 @@ public final class StorageOpener<D extends DurableState> {
     /** As {@link #look}, but fails if the files cannot be read. */
     public Findings read() throws IOException, StartException {
         Findings found = look();
-        if (found.action(forcesNewCluster()) == StartRules.Action.TRY_AGAIN) {
+        if (found.action(forcesNewCluster) == Action.TRY_AGAIN) {
             throw new IOException(found.problem());
         }
         return found;
     }
 
     /** Whether opening the files removes all other members. At first that is as the flag says. */
-    public boolean forcesNewCluster() {
-        return forcesNewCluster;
-    }
-
-    /** For the run that begins. The flag acts for no later one, where it would remove the members added since. */
-    public Force takeForce() {
-        Force taken = force;
-        force = Force.NONE;
-        forcesNewCluster = false;
-        return taken;
-    }
-
     public void setForcesNewCluster(boolean forces) {
         forcesNewCluster = forces;
     }
@@ -113,22 +103,22 @@ public final class StorageOpener<D extends DurableState> {
     /** As {@link #read}, but also fails if the member cannot run with these files. */
     public Findings readUsable() throws IOException, StartException {
         Findings found = read();
-        StartRules.Action action = found.action(forcesNewCluster());
+        Action action = found.action(forcesNewCluster);
         DataDirRecord record = found.record();
-        if (action == StartRules.Action.REFUSE) {
+        if (action == Action.REFUSE) {
             throw new StartException("this data dir was restored, but " + found.problem() + "; no file was changed."
                     + " Mount the missing volume, or give --wal-dir a directory without a log, or restore again");
-        } else if (action == StartRules.Action.HEAL) {
+        } else if (action == Action.HEAL) {
             // No leader gives out generation 0. The member was about to begin as an empty one, or with a new id.
             boolean isUnused = record != null && record.stage() == Stage.REPLACING && record.generation() == 0;
-            throw new DataLostException(isUnused ? Evidence.UNUSED_FILES : Evidence.FILES, found.problem(), List.of());
+            throw isUnused
+                    ? new DataLostException(Action.SET_ASIDE, found.problem(), List.of())
+                    : DataLostException.ofFiles(found.problem());
         }
         return found;
     }
 
-    /**
-     * After {@link #open} has found no entry: the state for {@link #create}, if the database says who the member is.
-     */
+    /** After {@link #open} has found no entry: the state for {@link #create}, if the database names the member. */
     public Optional<InitialState> storedIdentity(PeerAddresses addresses) throws IOException, StartException {
         return new StoredIdentity(config, files, readUsable(), addresses).read(forcesNewCluster);
     }
@@ -142,9 +132,7 @@ public final class StorageOpener<D extends DurableState> {
         }
     }
 
-    /**
-     * Creates the files of a member for which {@link #open} has found none. A restored member already has a database.
-     */
+    /** Creates the files of a member for which {@link #open} has found none. A restored one already has a database. */
     public MemberStorage<D> create(InitialState state) throws IOException, StartException {
         Findings found = readUsable();
         DataDirRecord record = found.record();
@@ -155,18 +143,13 @@ public final class StorageOpener<D extends DurableState> {
         }
         WriteAheadLog wal = files.openLog(Objects.requireNonNullElse(found.logIdentity(), state.identity()));
         RecoveredLog log = wal.recovered();
+        // The log has entries if an earlier call has come this far, or a volume has been mounted since.
+        boolean isNew = log.lastIndex() == 0;
         try {
-            if (log.lastIndex() > 0) { // an earlier call has come this far, or a volume has been mounted since
-                return withDatabase(found, wal, log, state.members(), record);
+            if (isNew && found.isEmpty() && record != null) {
+                record = update(record, record.withRestoreId(state.restoreId()).withPeers(state.peers()));
             }
-            if (found.isEmpty()
-                    && record != null
-                    && (record.restoreId() != state.restoreId()
-                            || !record.peers().equals(state.peers()))) {
-                record = record.withRestoreId(state.restoreId()).withPeers(state.peers());
-                files.writeRecord(record.encode());
-            }
-            if (!state.entries().isEmpty()) {
+            if (isNew && !state.entries().isEmpty()) {
                 if (log.hardState().term() > state.hardState().term()) {
                     throw DataLostException.ofFiles("this member has taken part in a cluster, but has no entry of it");
                 }
@@ -181,30 +164,37 @@ public final class StorageOpener<D extends DurableState> {
         return withDatabase(found, wal, log, state.members(), record);
     }
 
+    private DataDirRecord update(DataDirRecord stored, DataDirRecord next) throws IOException {
+        if (!next.equals(stored)) {
+            files.writeRecord(next.encode());
+        }
+        return next;
+    }
+
     /** A data dir that has had another log gets a new id first, so that the former log never counts again. */
     private DataDirRecord recordForNewLog(Findings found, InitialState state) throws IOException {
         DataDirRecord record = found.record();
         if (record != null && found.recordState() != RecordState.IN_USE) {
             return record;
         }
-        List<URI> urls =
-                DataDirRecord.urlsOfOthers(state.members(), state.identity().memberId());
+
         if (found.database() == PartState.ABSENT) {
-            return DataDirRecord.create(random, 0, Origin.EMPTY, urls).withRestoreId(state.restoreId());
+            return DataDirRecord.create(random, 0, Origin.EMPTY, state.otherUrls())
+                    .withRestoreId(state.restoreId());
         }
         // Reading comes first, so that a damaged database stays as it is.
-        ClusterMember self =
-                ClusterMember.find(files.readMembers(), state.identity().memberId());
+        int generation = generationOf(
+                ClusterMember.find(files.readMembers(), state.identity().memberId()));
         try (D backend = files.openDatabase()) {
             // A database without contents may also be this member's own, from before any member was published.
-            boolean isRestored = forcesNewCluster() || backend.hasContents();
-            return DataDirRecord.create(
-                            random,
-                            self == null ? 0 : self.generation(),
-                            isRestored ? Origin.RESTORED : Origin.EARLIER,
-                            urls)
+            Origin origin = forcesNewCluster || backend.hasContents() ? Origin.RESTORED : Origin.EARLIER;
+            return DataDirRecord.create(random, generation, origin, state.otherUrls())
                     .withStage(Stage.CREATING, found.label().dataDirId());
         }
+    }
+
+    private static int generationOf(@Nullable ClusterMember self) {
+        return self == null ? 0 : self.generation();
     }
 
     /** Sets all files aside, and creates empty ones for the generation that the cluster has given this member. */
@@ -215,9 +205,8 @@ public final class StorageOpener<D extends DurableState> {
         Invariant.check(
                 generation > 0 || (self != null && self.isNewlyAdded()),
                 "files are replaced only for a new generation or a new member");
-        List<URI> urls =
-                DataDirRecord.urlsOfOthers(state.members(), state.identity().memberId());
-        DataDirRecord record = setAside(generation, state.restoreId(), urls);
+
+        DataDirRecord record = setAside(generation, state.restoreId(), state.otherUrls());
         files.writeLabel(Part.LOG, record.label().encode());
         Findings found = read();
         WriteAheadLog wal = files.openLog(state.identity());
@@ -228,43 +217,70 @@ public final class StorageOpener<D extends DurableState> {
     public DataDirRecord setAside(int generation, long restoreId, List<URI> peerUrls)
             throws IOException, StartException {
         Findings lost = read();
-        FormerFiles former = FormerFiles.of(lost, files);
-        if (former == FormerFiles.WITH_DATA) {
+        // The rest of an interrupted healing joins what that has moved. Other data replaces what an earlier one has
+        // kept.
+        boolean isInterrupted = lost.record() != null && lost.record().stage() == Stage.REPLACING;
+        boolean hasData = !isInterrupted && !hasReceivedNothing(lost);
+        if (hasData) {
             files.deleteSetAside();
         }
         DataDirRecord record =
                 DataDirRecord.create(random, generation, Origin.EMPTY, peerUrls).withRestoreId(restoreId);
         Invariant.check(record.id() != lost.id(), "new files get a new id");
         files.writeRecord(record.withStage(Stage.REPLACING, 0).encode());
-        files.setAside(former != FormerFiles.EMPTY);
+        files.setAside(isInterrupted || hasData);
         files.writeRecord(record.encode());
         return record;
     }
 
-    /** Stores that the cluster of this member has stopped the lone one, so that no restart lets it serve again. */
-    public void storeRival(URI url) throws IOException, StartException {
-        files.writeRecord(Objects.requireNonNull(read().record()).withRival(url).encode());
+    /** Whether an earlier healing has created these files in vain. Only they tell, so no crash changes the answer. */
+    private boolean hasReceivedNothing(Findings found) throws IOException {
+        DataDirRecord record = found.record();
+        if (record == null || found.log() == PartState.FOREIGN || found.database() == PartState.FOREIGN) {
+            return false;
+        }
+        boolean isOfHealing =
+                found.hasJoinedRestoredCluster() || (record.generation() > 0 && !found.began(Origin.RESTORED));
+        WalIdentity identity = found.action(false) == Action.OPEN ? found.logIdentity() : null;
+        try {
+            return isOfHealing
+                    && (found.recordState() != RecordState.IN_USE
+                            || (identity != null && files.readLastIndex(identity) == 0));
+        } catch (LogDamagedException e) {
+            return false;
+        }
     }
 
-    /** Stores that the files of a restored cluster run under this order of a rescue. Closes them if that fails. */
-    public MemberStorage<D> underOrder(MemberStorage<D> storage, long orderedAtMs) throws IOException {
-        DataDirRecord record = storage.dataDir().restoredAt(orderedAtMs);
-        if (record.restoreId() == 0 || record.equals(storage.dataDir())) {
-            return storage;
-        }
+    /** For files that are closed. */
+    public void note(Note note, String word) throws IOException, StartException {
+        files.writeRecord(
+                Objects.requireNonNull(read().record()).with(note, word).encode());
+    }
+
+    /**
+     * Stores what a run must leave behind before it begins. Closes the files if that fails.
+     *
+     * @param rescuedAtMs the time in the order of a rescue that has no more effect, or 0
+     * @param term is entered without a vote if it is later, as Raft allows at any time
+     */
+    public MemberStorage<D> prepareRun(MemberStorage<D> storage, long rescuedAtMs, long term) throws IOException {
+        DataDirRecord found = storage.dataDir();
+        boolean hasFlag = found.has(Note.FORCE_FLAG) && config.storage().forcesNewCluster();
+        long restoredAtMs = rescuedAtMs != 0 && found.restoreId() != 0 ? rescuedAtMs : found.restoredAtMs();
+        DataDirRecord record = found.with(Note.FORCE_FLAG, hasFlag).restoredAt(restoredAtMs);
+        HardState state = storage.recovered().hardState();
         try {
-            files.writeRecord(record.encode());
-        } catch (IOException e) {
+            update(found, record);
+            if (term > state.term()) {
+                state = new HardState(term, HardState.NONE, state.commitIndex());
+                storage.wal().append(state, List.of());
+                storage.wal().force();
+            }
+        } catch (IOException | RuntimeException e) {
             storage.close();
             throw e;
         }
-        return new MemberStorage<>(
-                storage.identity(),
-                record,
-                storage.wal(),
-                storage.backend(),
-                storage.recovered(),
-                storage.initialMembers());
+        return storage.with(record, state, storage.recovered().entries());
     }
 
     /** Closes {@code wal} if it fails. */
@@ -288,15 +304,10 @@ public final class StorageOpener<D extends DurableState> {
             List<ClusterMember> members = applied.members();
             DataDirRecord record = known != null ? known : recordForExistingFiles(found, log, backend, initialMembers);
             RecoveredLog reconciled = reconcile(wal, log, applied);
-            if (forcesNewCluster() && (initialMembers.isEmpty() || !members.isEmpty())) {
-                ForcedNewCluster.requireMember(reconciled, record.generation(), members);
-                force = record.rival() != null || force == Force.OVER_RIVAL ? Force.OVER_RIVAL : Force.ACTED;
-                // Its log may diverge from that of the former cluster, so nobody may take it for the same data dir.
-                long formerId = complete(record).id();
-                record = complete(DataDirRecord.create(random, record.generation(), Origin.RESTORED, List.of())
-                        .withRestoreId(random.nextLong() | 1)
-                        .withStage(Stage.LABELLING, formerId));
-                reconciled = ForcedNewCluster.apply(wal, reconciled, record.generation(), members);
+            if (forcesNewCluster && (initialMembers.isEmpty() || !members.isEmpty())) {
+                var forced = new ForcedNewCluster(reconciled, record.generation(), members);
+                record = complete(afterForce(complete(record)));
+                reconciled = forced.apply(wal);
             } else if (record.origin() == Origin.RESTORED && record.stage() == Stage.CREATING) {
                 record = record.withRestoreId(backend.contentHash());
             }
@@ -309,6 +320,17 @@ public final class StorageOpener<D extends DurableState> {
             wal.close();
             throw e;
         }
+    }
+
+    /** The log may diverge from that of the former cluster, so nobody may take it for the same data dir. */
+    private DataDirRecord afterForce(DataDirRecord former) {
+        boolean isDoubted = former.has(Note.DOUBTED) || !former.peerUrls().isEmpty();
+        return DataDirRecord.create(random, former.generation(), Origin.RESTORED, List.of())
+                .withRestoreId(random.nextLong() | 1)
+                .with(Note.FORCE_FLAG, true)
+                .with(Note.DOUBTED, isDoubted && former.has(Note.FORCE_FLAG))
+                .with(Note.RESCUED, former.has(Note.RESCUED) && former.peers().isEmpty())
+                .withStage(Stage.LABELLING, former.id());
     }
 
     private static void requireAllEntries(long appliedIndex, RecoveredLog log) {
@@ -351,16 +373,12 @@ public final class StorageOpener<D extends DurableState> {
         List<ClusterMember> known = members.isEmpty() ? initialMembers : members;
         // Until the log has been applied, only the flags say where the other members are.
         List<URI> urls = known.isEmpty() ? config.cluster().otherUrls() : DataDirRecord.urlsOfOthers(known, memberId);
-        return DataDirRecord.create(
-                        random, self == null ? 0 : self.generation(), isRestored ? Origin.RESTORED : origin, urls)
+        return DataDirRecord.create(random, generationOf(self), isRestored ? Origin.RESTORED : origin, urls)
                 .withRestoreId(isRestored ? backend.contentHash() : found.restoreId())
                 .withStage(Stage.LABELLING, found.id());
     }
 
-    /**
-     * The log may end before the applied index, or contain other entries; then it is reset to start after the applied
-     * index.
-     */
+    /** A log that ends before the applied index, or has other entries there, is reset to start after that index. */
     private static RecoveredLog reconcile(WriteAheadLog wal, RecoveredLog recovered, AppliedState applied) {
         var state = new LogReconciliation.AppliedState(
                 applied.index(), applied.term(), () -> MembershipCodec.membershipOf(applied.members()));
@@ -381,12 +399,9 @@ public final class StorageOpener<D extends DurableState> {
 
     /** The line that tells the operator what to do about a failure of the file system. */
     public StartException explain(IOException failure) {
-        String kind = failure.getClass() == IOException.class
-                ? ""
-                : failure.getClass().getSimpleName() + ": ";
-        return new StartException(
-                "cannot use the data dir " + config.paths().root() + ": " + kind + failure.getMessage()
-                        + "; choose another with --data-dir or correct its permissions",
-                failure);
+        String name = failure.getClass().getSimpleName();
+        String cause = (failure.getClass() == IOException.class ? "" : name + ": ") + failure.getMessage();
+        String finding = "cannot use the data dir " + config.paths().root() + ": " + cause;
+        return new StartException(finding + "; choose another with --data-dir or correct its permissions", failure);
     }
 }

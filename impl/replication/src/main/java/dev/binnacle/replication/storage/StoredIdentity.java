@@ -6,52 +6,37 @@ import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.rules.StartRules.PartState;
 import dev.binnacle.replication.rules.StartRules.RecordState;
 import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberTable;
 import dev.binnacle.statemachine.storage.DurableState;
 import dev.binnacle.wal.format.WalIdentity;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Says who a member is that has a database but no log, which would have its ids. That is the case after a restore, and
  * with {@code --force-new-cluster} after the loss of the log. The database lists the members, and the record lists the
  * URLs of all members but this one. So {@code --initial-cluster}, its state and its token may be out of date.
  */
-final class StoredIdentity {
-    private final ReplicaConfig config;
-    private final MemberFiles<?> files;
-    private final Findings found;
-    private final PeerAddresses addresses;
-
-    StoredIdentity(ReplicaConfig config, MemberFiles<?> files, Findings found, PeerAddresses addresses) {
-        this.config = config;
-        this.files = files;
-        this.found = found;
-        this.addresses = addresses;
-    }
-
+record StoredIdentity(ReplicaConfig config, MemberFiles<?> files, Findings found, PeerAddresses addresses) {
     /** Returns nothing for any other member, which must find its cluster. */
     Optional<InitialState> read(boolean forcesNewCluster) throws IOException, StartException {
         if (found.database() != PartState.INTACT || found.isEmpty()) {
             return Optional.empty();
         }
-        List<ClusterMember> members = files.readMembers().stream()
-                .sorted(Comparator.comparing(ClusterMember::memberId, Long::compareUnsigned))
-                .toList();
+        List<ClusterMember> members = new MemberTable(files.readMembers(), Set.of()).members();
         boolean isRestored = !members.isEmpty() && isUnusedRestore(members);
         if (members.isEmpty() || !(isRestored || forcesNewCluster)) {
             return Optional.empty();
         }
         long memberId = selfAmong(members).memberId();
-        List<Long> founderIds = members.stream().map(ClusterMember::memberId).toList();
         // Only the lost log had the id of a cluster that has run. The flags of a founder still lead to that id.
-        if (!isRestored && idsOfFlags().contains(memberId)) {
-            founderIds = idsOfFlags();
-        }
-        var identity = new WalIdentity(ClusterIds.ofCluster(founderIds), memberId);
+        List<ClusterMember> ofFlags = InitialState.ofFlags(config).members();
+        boolean isFounder = !isRestored && ClusterMember.find(ofFlags, memberId) != null;
+        var identity = new WalIdentity(ClusterIds.ofMembers(isFounder ? ofFlags : members), memberId);
         return Optional.of(new InitialState(identity, members, List.of(), found.restoreId()));
     }
 
@@ -68,13 +53,6 @@ final class StoredIdentity {
         try (DurableState database = files.openDatabase()) {
             return database.applied().index() > members.size();
         }
-    }
-
-    private List<Long> idsOfFlags() {
-        return config.cluster().initialMembers().values().stream()
-                .map(urls -> urls.stream().map(URI::toString).toList())
-                .map(urls -> ClusterIds.ofInitialMember(urls, config.cluster().token()))
-                .toList();
     }
 
     /**

@@ -38,6 +38,7 @@ public final class Members {
 
     /** The answer of a running member that has met no other one. */
     public static ClusterMembers answerOf(long clusterId, List<ClusterMember> members, long restoreId) {
-        return new ClusterMembers(clusterId, members, restoreId, new Sender(2, ClusterIds.ofToken("token"), Map.of()));
+        return new ClusterMembers(
+                clusterId, members, restoreId, new Sender(2, ClusterIds.ofToken("token"), Map.of(), null));
     }
 }

@@ -14,10 +14,12 @@ import dev.binnacle.replication.fake.Members;
 import dev.binnacle.replication.healing.DisputeSettlement.Position;
 import dev.binnacle.replication.lineage.Lineage;
 import dev.binnacle.replication.lineage.TermSpan;
+import dev.binnacle.replication.rules.Action;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.transport.PeerHttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,16 +42,20 @@ class DisputeSettlementTest {
                     0,
                     new TreeMap<>(),
                     List.of(),
-                    0,
-                    null),
+                    Map.of()),
             bytes -> {},
             Members.peerUrl(1),
             () -> node.applied().members(),
             () -> true,
             losses::add);
     private boolean hasRoom = true;
-    private final Healing healing =
-            new Healing(node.context, admission, node.log, node.context.newWorker("files"), () -> hasRoom);
+    private final PeerGate gate = new PeerGate(
+            node.context,
+            admission,
+            node.context.newWorker("files"),
+            () -> hasRoom,
+            () -> {},
+            path -> PeerHttpResponse.text(404, ""));
 
     private void start(long... voters) {
         node.start();
@@ -57,7 +63,7 @@ class DisputeSettlementTest {
         node.core.outputs.add(
                 new Output.Persist(1, new HardState(1, 0, 1), List.of(new Entry(1, 1, EntryKind.NOOP, new byte[0]))));
         node.context.lineage().observing(node.core).step(new Input.SnapshotUnavailable(0), output -> {});
-        healing.start();
+        gate.start();
     }
 
     /** @param generation with which member 2 knows member 1 */
@@ -79,7 +85,7 @@ class DisputeSettlementTest {
     }
 
     private void meet(Long... supporters) {
-        assertThat(healing.dataDirs().admits(2, introduction(0))).isFalse();
+        assertThat(gate.admits(2, introduction(0))).isFalse();
         node.clock.advanceMs(500);
         node.transport
                 .takeRequest()
@@ -105,7 +111,7 @@ class DisputeSettlementTest {
     void it_keeps_its_files_if_the_other_member_has_the_same_log_by_the_time_that_it_answers() {
         start(1, 2, 3);
         byte[] healed = introduction(0, node.context.lineage().own().current());
-        assertThat(healing.dataDirs().admits(2, introduction(0))).isFalse();
+        assertThat(gate.admits(2, introduction(0))).isFalse();
         node.clock.advanceMs(500);
 
         node.transport.takeRequest().answer(DisputeSettlement.COMPARE, new Position(2, 1, healed, List.of(2L, 3L)));
@@ -120,7 +126,7 @@ class DisputeSettlementTest {
         var notice = new Message.AckedIndexNotice(new Message.Header(2, 2, 1), 1);
         Lineage own = node.context.lineage().own().current();
 
-        assertThat(healing.dataDirs().passes(notice, own.encode())).isTrue();
+        assertThat(gate.passes(notice, own.encode())).isTrue();
         assertThat(losses).isEmpty();
     }
 
@@ -134,7 +140,7 @@ class DisputeSettlementTest {
 
         var notice = new Message.AckedIndexNotice(new Message.Header(2, 2, 1), 2);
 
-        assertThat(healing.dataDirs().passes(notice, ofLeader.encode())).isFalse();
+        assertThat(gate.passes(notice, ofLeader.encode())).isFalse();
         assertThat(losses).singleElement().asString().contains("the disk lost what it had confirmed");
     }
 
@@ -161,7 +167,7 @@ class DisputeSettlementTest {
 
         meet(2L, 3L);
 
-        assertThat(losses).map(DataLostException::evidence).containsExactly(DataLostException.Evidence.OUTGROWN);
+        assertThat(losses).map(DataLostException::action).containsExactly(Action.STOP);
     }
 
     @Test
@@ -177,7 +183,7 @@ class DisputeSettlementTest {
     void a_generation_from_another_history_stops_no_member() {
         start(1, 2, 3);
 
-        assertThat(healing.dataDirs().admits(2, introduction(1))).isFalse();
+        assertThat(gate.admits(2, introduction(1))).isFalse();
         assertThat(losses).isEmpty();
     }
 

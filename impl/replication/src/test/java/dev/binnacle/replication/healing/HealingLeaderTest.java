@@ -3,6 +3,7 @@ package dev.binnacle.replication.healing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.raft.ConfigurationChange;
+import dev.binnacle.raft.Message;
 import dev.binnacle.raft.ServerIds;
 import dev.binnacle.replication.BareReplica;
 import dev.binnacle.replication.config.Release;
@@ -20,6 +21,7 @@ import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.statemachine.request.RequestFailure;
+import dev.binnacle.transport.PeerHttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -43,15 +45,19 @@ class HealingLeaderTest {
                     0,
                     new TreeMap<>(),
                     List.of(),
-                    0,
-                    null),
+                    Map.of()),
             bytes -> {},
             Members.peerUrl(1),
             () -> node.applied().members(),
             () -> false,
             losses::add);
-    private final Healing healing =
-            new Healing(node.context, admission, node.log, node.context.newWorker("files"), () -> true);
+    private final PeerGate gate = new PeerGate(
+            node.context,
+            admission,
+            node.context.newWorker("files"),
+            () -> true,
+            () -> {},
+            path -> PeerHttpResponse.text(404, ""));
 
     @BeforeEach
     void start() {
@@ -77,7 +83,7 @@ class HealingLeaderTest {
                 restoreId,
                 new Release("9.1.0", "1a2b3c4d"),
                 Lineage.UNKNOWN);
-        return healing.dataDirs().admits(memberId, introduction.encode());
+        return gate.admits(memberId, introduction.encode());
     }
 
     @Test
@@ -160,7 +166,7 @@ class HealingLeaderTest {
     void a_member_introduces_itself_with_what_it_knows_of_the_other() {
         meet(2, 0x21, RESTORE_ID);
 
-        assertThat(Introduction.decode(healing.dataDirs().introductionFor(2)))
+        assertThat(Introduction.decode(gate.introductionFor(2)))
                 .contains(new Introduction(
                         new KnownDataDir(0, 0x11),
                         false,
@@ -174,12 +180,12 @@ class HealingLeaderTest {
 
     @Test
     void a_message_for_its_next_generation_tells_a_member_once_that_it_was_replaced() {
-        healing.dataDirs().onMessageFor(1);
-        healing.dataDirs().onMessageFor(ServerIds.of(2, 1));
+        gate.onMessage(new Message.TimeoutNow(new Message.Header(1, 2, 1)));
+        gate.onMessage(new Message.TimeoutNow(new Message.Header(1, 2, ServerIds.of(2, 1))));
         assertThat(losses).isEmpty();
 
-        healing.dataDirs().onMessageFor(ServerIds.of(1, 1));
-        healing.dataDirs().onMessageFor(ServerIds.of(1, 1));
+        gate.onMessage(new Message.TimeoutNow(new Message.Header(1, 2, ServerIds.of(1, 1))));
+        gate.onMessage(new Message.TimeoutNow(new Message.Header(1, 2, ServerIds.of(1, 1))));
 
         assertThat(losses).hasSize(1);
         assertThat(meet(2, 0x21, RESTORE_ID)).isFalse();
@@ -244,7 +250,7 @@ class HealingLeaderTest {
 
     @Test
     void the_urls_of_the_other_members_are_stored_in_the_data_dir() {
-        healing.recordMembers(Members.voters(1, 2, 3));
+        admission.recordMembers(1, Members.voters(1, 2, 3));
         node.clock.settle();
 
         assertThat(admission.record().peerUrls()).containsExactly(Members.peerUrl(2), Members.peerUrl(3));
@@ -252,7 +258,7 @@ class HealingLeaderTest {
 
     @Test
     void the_log_is_checked_in_steps_of_a_second_with_five_seconds_between_two_passes() {
-        healing.start();
+        new PeriodicLogCheck(node.log, node.context.timers().on(node.context.newWorker("files"))).start();
         node.log.isPassComplete = false;
         node.clock.advanceMs(4_999);
         assertThat(node.log.calls).isEmpty();

@@ -11,8 +11,10 @@ import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
 import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.statemachine.members.ClusterMember;
+import java.net.URL;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,8 +50,7 @@ class PeerHistoriesTest {
                 0,
                 new TreeMap<>(),
                 List.of(),
-                0,
-                null);
+                Map.of());
         return new PeerAdmission(record, written::add, Members.peerUrl(1), () -> members, () -> writes, losses::add);
     }
 
@@ -58,16 +59,16 @@ class PeerHistoriesTest {
         return new Introduction(PEER, false, expected, false, URL, restoreId, RELEASE, Lineage.UNKNOWN).encode();
     }
 
-    private List<String> evidence() {
-        return losses.stream().map(loss -> loss.evidence().name()).toList();
+    private List<String> actions() {
+        return losses.stream().map(loss -> loss.action().name()).toList();
     }
 
     @ParameterizedTest
     @CsvSource({
-        "EMPTY, 0, 0, PEERS",
-        "EMPTY, 0, 77, PEERS",
-        "EMPTY, 77, 77, PEERS",
-        "EARLIER, 0, 0, FORMER_CLUSTER",
+        "EMPTY, 0, 0, HEAL",
+        "EMPTY, 0, 77, HEAL",
+        "EMPTY, 77, 77, HEAL",
+        "EARLIER, 0, 0, PAUSE",
         "EMPTY, 77, 0,",
         "RESTORED, 77, 77,"
     })
@@ -76,12 +77,12 @@ class PeerHistoriesTest {
         assertThat(admission(origin, 0, restoreId).admits(2, introduction(OTHER, restoreIdOfPeer)))
                 .isFalse();
 
-        assertThat(evidence()).isEqualTo(Stream.ofNullable(evidence).toList());
+        assertThat(actions()).isEqualTo(Stream.ofNullable(evidence).toList());
         assertThat(log.take()).hasSize(evidence == null ? 1 : 0);
     }
 
     @ParameterizedTest
-    @CsvSource({"false, false, FORMER_CLUSTER", "true, false,", "false, true, FORMER_CLUSTER", "true, true,"})
+    @CsvSource({"false, false, PAUSE", "true, false,", "false, true, PAUSE", "true, true,"})
     void a_new_cluster_gives_way_to_a_former_member_only_while_it_has_no_writes(
             boolean ofClients, boolean hasPeer, @Nullable String evidence) {
         writes = ofClients;
@@ -93,7 +94,7 @@ class PeerHistoriesTest {
 
         assertThat(admission.admits(2, introduction(OTHER, 0))).isFalse();
 
-        assertThat(evidence()).isEqualTo(Stream.ofNullable(evidence).toList());
+        assertThat(actions()).isEqualTo(Stream.ofNullable(evidence).toList());
         assertThat(log.take()).hasSize(evidence == null ? 1 : 0).allMatch(line -> line.contains("cluster of its own"));
     }
 
@@ -105,7 +106,7 @@ class PeerHistoriesTest {
 
         admission(origin, 0, 0).admits(2, introduction(OTHER, 0));
 
-        assertThat(evidence()).containsExactly("PEERS");
+        assertThat(actions()).containsExactly("HEAL");
     }
 
     @Test
@@ -115,12 +116,12 @@ class PeerHistoriesTest {
 
         assertThat(admission.admits(2, introduction(OTHER, 77))).isFalse();
 
-        assertThat(evidence()).containsExactly("PEERS");
+        assertThat(actions()).containsExactly("HEAL");
     }
 
     @ParameterizedTest
     @CsvSource({
-        "EMPTY, 0, 0, 77, UNUSED_FILES",
+        "EMPTY, 0, 0, 77, SET_ASIDE",
         "EMPTY, 0, 77, 0,",
         "EMPTY, 1, 0, 77,",
         "EARLIER, 0, 0, 77,",
@@ -131,7 +132,7 @@ class PeerHistoriesTest {
         assertThat(admission(origin, generation, restoreId).admits(2, introduction(UNKNOWN, restoreIdOfPeer)))
                 .isFalse();
 
-        assertThat(evidence()).isEqualTo(Stream.ofNullable(evidence).toList());
+        assertThat(actions()).isEqualTo(Stream.ofNullable(evidence).toList());
         assertThat(log.take()).hasSize(evidence == null ? 1 : 0);
     }
 
@@ -184,8 +185,8 @@ class PeerHistoriesTest {
     void the_urls_of_the_peers_are_written_only_when_they_change() {
         PeerAdmission admission = admission(Origin.EMPTY, 0, 0);
 
-        admission.setPeerUrls(List.of(Members.peerUrl(2)));
-        admission.setPeerUrls(List.of(Members.peerUrl(2)));
+        admission.recordMembers(1, Members.voters(1, 2));
+        admission.recordMembers(1, Members.voters(1, 2));
 
         assertThat(written).singleElement().isEqualTo(admission.record().encode());
     }
@@ -193,8 +194,7 @@ class PeerHistoriesTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "no url", "ftp://127.0.0.2:2380"})
     void an_invalid_url_in_an_introduction_is_not_used(String url) {
-        assertThat(PeerAdmission.urlsOf(
-                        new Introduction(PEER, false, UNKNOWN, false, url, 0, RELEASE, Lineage.UNKNOWN)))
+        assertThat(new Introduction(PEER, false, UNKNOWN, false, url, 0, RELEASE, Lineage.UNKNOWN).urls())
                 .isEmpty();
     }
 

@@ -11,6 +11,7 @@ import dev.binnacle.replication.fake.Outcome;
 import dev.binnacle.replication.runtime.ManualClock;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.transport.PeerException;
+import dev.binnacle.transport.PeerHandler;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -179,15 +180,17 @@ class PeerNetworkTest {
     }
 
     @Test
-    void a_member_that_does_not_run_yet_refuses_everything() {
-        RejectingHandler handler = new RejectingHandler();
+    void a_member_that_does_not_run_yet_refuses_the_requests_of_its_features() {
+        PeerHandler handler = EmptyMemberHandler.NONE;
         IncomingRequest request = new IncomingRequest(new CompletableFuture<>());
 
-        handler.onRequest(2, 4, new byte[0], request);
+        handler.onRequest(2, 7, new byte[0], request);
 
         assertThatThrownBy(() -> request.response().getNow(null)).hasMessageContaining("still starting");
         assertThat(handler.onHttpRequest("GET", "/version", new byte[0]).status())
                 .isEqualTo(503);
-        assertThat(handler.acceptsMember(2)).isFalse();
+        assertThat(handler.acceptsMember(2))
+                .as("a refusal would mean a removal")
+                .isTrue();
     }
 }

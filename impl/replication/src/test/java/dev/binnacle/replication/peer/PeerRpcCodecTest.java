@@ -43,8 +43,9 @@ class PeerRpcCodecTest {
     }
 
     @Test
-    void a_request_for_the_members_has_the_body_that_the_previous_release_expects() {
-        assertEncoding(PeerRpcCodec.MEMBERS.request(), true, "01");
+    void a_request_for_the_members_from_the_previous_release_asks_for_no_flags() {
+        assertEncoding(PeerRpcCodec.MEMBERS.request(), false, "01");
+        assertEncoding(PeerRpcCodec.MEMBERS.request(), true, "02");
     }
 
     @Test
@@ -52,7 +53,7 @@ class PeerRpcCodecTest {
         assertEncoding(PeerRpcCodec.CLUSTER_MEMBERS, new ClusterMembers(9, List.of()), "0000000000000009");
         assertEncoding(
                 PeerRpcCodec.CLUSTER_MEMBERS,
-                new ClusterMembers(9, List.of(), 5, new PeerRpcCodec.Sender(2, 3, Map.of())),
+                new ClusterMembers(9, List.of(), 5, new PeerRpcCodec.Sender(2, 3, Map.of(), null)),
                 "0000000000000009ffffffff0000000000000005" + "0000000000000002000000000000000300000000");
     }
 

@@ -14,16 +14,16 @@ class DisputeRulesTest {
     @ParameterizedTest
     @CsvSource({
         "123, 23, false, false, HEAL",
-        "123, 23, false, true, GO_ON",
-        "12345, 23, false, false, GO_ON",
+        "123, 23, false, true, SERVE",
+        "12345, 23, false, false, SERVE",
         "1, 23, false, true, STOP",
         "123, 345, false, true, STOP",
-        "123, 345, false, false, GO_ON",
-        "123, 1, false, true, GO_ON",
-        "1, 23, true, true, GO_ON"
+        "123, 345, false, false, SERVE",
+        "123, 1, false, true, SERVE",
+        "1, 23, true, true, SERVE"
     })
     void a_member_gives_way_only_without_a_majority_or_to_a_larger_one(
-            String voters, String supporters, boolean hasRemoved, boolean hasLeader, DisputeRules.Action action) {
+            String voters, String supporters, boolean hasRemoved, boolean hasLeader, Action action) {
         assertThat(DisputeRules.decide(members(voters), members(supporters), hasRemoved, hasLeader))
                 .isEqualTo(action);
     }

@@ -2,7 +2,6 @@ package dev.binnacle.replication.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.replication.rules.StartRules.Action;
 import dev.binnacle.replication.rules.StartRules.PartState;
 import dev.binnacle.replication.rules.StartRules.RecordState;
 import java.io.IOException;

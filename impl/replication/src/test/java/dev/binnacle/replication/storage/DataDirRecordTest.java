@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.replication.config.StartException;
+import dev.binnacle.replication.storage.DataDirRecord.Note;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -30,11 +32,12 @@ class DataDirRecordTest {
     @Test
     void a_rival_is_stored_in_a_line_of_its_own() throws StartException {
         DataDirRecord record = DataDirRecord.create(new Random(1), 0, DataDirRecord.Origin.EMPTY, List.of())
-                .withRival(URI.create("http://m2:2380"));
+                .with(Note.RIVAL, "http://m2:2380")
+                .with(Note.DOUBTED, true);
 
         assertThat(new String(record.encode(), StandardCharsets.UTF_8)).contains("\nrival http://m2:2380\n");
-        assertThat(DataDirRecord.decode(record.restoredAt(7).encode()).map(DataDirRecord::rival))
-                .contains(URI.create("http://m2:2380"));
+        assertThat(DataDirRecord.decode(record.restoredAt(7).encode()).map(DataDirRecord::notes))
+                .contains(Map.of(Note.RESTORED_AT, "7", Note.RIVAL, "http://m2:2380", Note.DOUBTED, "yes"));
     }
 
     /** Earlier releases skip the line that they do not know, so a member can go back to them. */
@@ -73,8 +76,7 @@ class DataDirRecordTest {
                         0,
                         new TreeMap<>(),
                         List.of(URI.create("https://m2:2380")),
-                        0,
-                        null)
+                        Map.of())
                 .withPeer(0x8e9e05c52164694dL, new DataDirRecord.KnownDataDir(1, 0x2b));
 
         assertThat(DataDirRecord.decode(VERSION_1.getBytes(UTF_8))).contains(record);

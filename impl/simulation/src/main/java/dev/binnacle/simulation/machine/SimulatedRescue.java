@@ -3,7 +3,7 @@ package dev.binnacle.simulation.machine;
 import dev.binnacle.datadir.restore.SnapshotRestore;
 import dev.binnacle.datadir.restore.SnapshotRestore.RevisionBump;
 import dev.binnacle.replication.membership.InitialData;
-import dev.binnacle.replication.membership.SurvivorRestore;
+import dev.binnacle.replication.rules.Rescue;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.spec.invariant.InvariantViolation;
 import dev.binnacle.statemachine.members.ClusterMember;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The flag of a rescue on one machine. It stands in for the files that are set aside. SurvivorKept: a member sets its
  * data aside only once for an order, only while no member serves, and never for a survivor that has no data.
  */
-final class SimulatedRescue implements InitialData, SurvivorRestore {
+final class SimulatedRescue implements InitialData {
     private final Machine machine;
     private final Machine survivor;
     private final List<Machine> all;
@@ -48,22 +48,12 @@ final class SimulatedRescue implements InitialData, SurvivorRestore {
 
     @Override
     public String source() {
-        return "member:" + survivorName() + "@" + decidedAt;
+        return "member:" + MemberFlags.nameOf(survivor.number()) + "@" + decidedAt;
     }
 
     @Override
-    public Optional<SurvivorRestore> fromSurvivor() {
-        return Optional.of(this);
-    }
-
-    @Override
-    public String survivorName() {
-        return MemberFlags.nameOf(survivor.number());
-    }
-
-    @Override
-    public Instant decidedAt() {
-        return decidedAt;
+    public Optional<Rescue> rescue() {
+        return Optional.of(new Rescue(MemberFlags.nameOf(survivor.number()), decidedAt.toEpochMilli()));
     }
 
     @Override
@@ -74,7 +64,7 @@ final class SimulatedRescue implements InitialData, SurvivorRestore {
     }
 
     @Override
-    public void setAside() {
+    public void setAsideForRescue() {
         if (setAside != null || !survivor.dataDir().isWhole() || all.stream().anyMatch(Machine::acceptsCalls)) {
             machine.context()
                     .events()
@@ -86,9 +76,6 @@ final class SimulatedRescue implements InitialData, SurvivorRestore {
         machine.dataDir().wipeDatabase();
         machine.dataDir().loseRecord(true);
     }
-
-    @Override
-    public void resume() {}
 
     @Override
     public void restore(List<ClusterMember> members, DataDirRecord record) throws IOException {

@@ -20,6 +20,7 @@ import dev.binnacle.simulation.scenario.SimulationRandom;
 import dev.binnacle.spec.invariant.LogContents;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.mvcc.KeySpace;
+import dev.binnacle.store.mvcc.RestoredRevision;
 import dev.binnacle.store.mvcc.StoreConfig;
 import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.wal.format.WalIdentity;
@@ -28,7 +29,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
+import java.util.Map;
 
 /** Writes the files of a restore or of a move from etcd, with a database in memory as the backup. */
 final class SimulatedRestore {
@@ -38,12 +39,10 @@ final class SimulatedRestore {
     static void toDataDir(
             MemoryBackend backup, Machine machine, List<Machine> all, boolean isForClients, SimulationRandom random) {
         InitialState state = stateOf(machine, all);
-        List<URI> others =
-                DataDirRecord.urlsOfOthers(state.members(), state.identity().memberId());
         machine.dataDir()
                 .restore(
                         restored(contentsOf(backup), state.members(), isForClients),
-                        DataDirRecord.create(random, 0, Origin.RESTORED, others));
+                        DataDirRecord.create(random, 0, Origin.RESTORED, state.otherUrls()));
     }
 
     /** The only member gets the default name and URL. */
@@ -66,15 +65,12 @@ final class SimulatedRestore {
                 .toList();
         SnapshotRestore.Contents contents = target -> {
             SnapshotRestore.Copied copied = contentsOf(backup).copyTo(target);
+            RestoredRevision.markProvisional(target);
             return new SnapshotRestore.Copied(copied.recordCount(), copied.revision(), 0, 0);
         };
         MemoryBackend database = restored(contents, members, isForClients);
         var base = new SnapshotMeta(database.appliedIndex(), 1, MembershipCodec.membershipOf(members));
-        DataDirRecord record = recordOfMove(
-                Origin.RESTORED,
-                RestoredHistory.of(database),
-                DataDirRecord.urlsOfOthers(members, state.identity().memberId()),
-                random);
+        DataDirRecord record = recordOfMove(Origin.RESTORED, RestoredHistory.of(database), state.otherUrls(), random);
         machine.dataDir().restore(database, record);
         var log = new LogContents(new HardState(1, HardState.NONE, base.index()), base, List.of());
         machine.dataDir().move(state.identity(), log, record);
@@ -101,7 +97,7 @@ final class SimulatedRestore {
 
     private static DataDirRecord recordOfMove(Origin origin, long restoreId, List<URI> urls, SimulationRandom random) {
         return new DataDirRecord(
-                random.nextLong() | 1, 0, origin, restoreId, Stage.LABELLING, 0, new TreeMap<>(), urls, 0, null);
+                random.nextLong() | 1, 0, origin, restoreId, Stage.LABELLING, 0, Map.of(), urls, Map.of());
     }
 
     private static InitialState stateOf(Machine machine, List<Machine> all) {

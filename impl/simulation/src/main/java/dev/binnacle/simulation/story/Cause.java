@@ -24,14 +24,10 @@ enum Cause {
             Verb.EMPTY,
             Verb.RESTORE,
             Verb.FORCE),
-    OTHER_URLS(
-            "its data is that of a lone member with other URLs",
-            "is that of a cluster of one.*restore again",
-            Verb.RESTORE),
     BACKUP("it is empty, and its backup shows a cluster", "holds the data of a cluster", Verb.BACK_UP),
     REFUSED(
             "it and another member refuse each other",
-            "is refused, because.*Restore the same backup on every member, or start those",
+            "is refused, because.*Restore the same backup on every member.*or start those",
             Verb.RESTORE,
             Verb.EMPTY),
     NO_MAJORITY(
@@ -62,9 +58,14 @@ enum Cause {
             "names this member as the survivor.*name another survivor",
             Verb.RESCUE),
     /** Names no remedy, so another member must name one. */
-    NO_ANSWER("it needs an answer from another member", "needs an answer from", Verb.EMPTY, Verb.RESTORE, Verb.RESCUE),
-    /** The health checks then say only that. It names no remedy, so another member must name one. */
-    NO_LEADER("it has no leader", "^$", Verb.FOUND);
+    NO_ANSWER(
+            "it needs an answer from another member",
+            "needs an answer from|would found another cluster",
+            Verb.EMPTY,
+            Verb.RESTORE,
+            Verb.RESCUE),
+    /** It names a remedy only if a peer has asked it for data, so another member must name one. */
+    NO_LEADER("it has no leader", "^$|^it has no leader", Verb.FOUND);
 
     private final String clause;
     private final Pattern words;

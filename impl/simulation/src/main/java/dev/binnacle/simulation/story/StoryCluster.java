@@ -17,18 +17,14 @@ import dev.binnacle.spec.invariant.CheckedInvariants;
 import dev.binnacle.spec.invariant.InvariantViolation;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.LongConsumer;
 
 /** The machines of a story, on a network of their own, and the time in which its client uses them. */
 final class StoryCluster {
     static final int PROGRESS_MS_MAX = 30_000;
-    private static final int MINUTE_MS = 60_000;
     private static final int STEP_MS = 150;
     private static final int PATIENCE_MS = 60 * STEP_MS;
 
@@ -46,11 +42,6 @@ final class StoryCluster {
     private final LongConsumer time;
     private final Set<OperatedMachine> retired = new LinkedHashSet<>();
     private final Set<OperatedMachine> running = new LinkedHashSet<>();
-
-    /** When each machine has first started since its last wipe, and those that have started again since. */
-    private final Map<OperatedMachine, Long> firstStartsMs = new HashMap<>();
-
-    private final Set<OperatedMachine> restarted = new HashSet<>();
 
     private Runnable onLongWait = () -> {};
 
@@ -129,25 +120,7 @@ final class StoryCluster {
     /** Stops all others. Those of them that run already keep their processes. */
     void runOnly(Collection<OperatedMachine> chosen) {
         running().stream().filter(machine -> !chosen.contains(machine)).forEach(this::stop);
-        chosen.stream().filter(running::add).forEach(this::switchOn);
-    }
-
-    private void switchOn(OperatedMachine machine) {
-        if (firstStartsMs.putIfAbsent(machine, context.events().nowMs()) != null) {
-            restarted.add(machine);
-        }
-        machine.switchOn();
-    }
-
-    void onWipe(OperatedMachine machine) {
-        firstStartsMs.remove(machine);
-        restarted.remove(machine);
-    }
-
-    /** Whether a running machine is in the first minute of its first run since its last wipe. */
-    boolean isNew(OperatedMachine machine) {
-        long nowMs = context.events().nowMs();
-        return !restarted.contains(machine) && nowMs - firstStartsMs.getOrDefault(machine, nowMs) < MINUTE_MS;
+        chosen.stream().filter(running::add).forEach(OperatedMachine::switchOn);
     }
 
     void pass(long durationMs) {
@@ -203,12 +176,10 @@ final class StoryCluster {
             switch (random.between(0, 3)) {
                 case 0 -> {
                     crashed.add(chosen);
-                    restarted.add(chosen);
                     machine.crashFor(durationMs);
                 }
                 case 1 -> {
                     crashed.add(chosen);
-                    restarted.add(chosen);
                     machine.crashDuringWrite(random.between(1, 5), durationMs);
                 }
                 case 2 -> machine.pause(durationMs);

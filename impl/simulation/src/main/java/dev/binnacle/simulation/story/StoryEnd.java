@@ -95,7 +95,8 @@ final class StoryEnd {
     private void carryOutRemedy(Map<Integer, Cause> waits) {
         List<OperatedMachine> serving = new ArrayList<>(cluster.members());
         serving.removeIf(machine -> waits.containsKey(machine.number()));
-        if (!serving.isEmpty()) {
+        // A member that was restored without its URLs can add no other, so the operator restores all.
+        if (!serving.isEmpty() && !story.text().contains("restore ddd")) {
             // All of them stop first, so that no member of another cluster is the peer of an emptied one.
             waits.keySet().forEach(number -> operator.wipe(cluster.machine(number)));
             waits.forEach((number, cause) -> {
@@ -111,7 +112,7 @@ final class StoryEnd {
         } else if (story.has(Verb.ISOLATE) && waits.containsValue(Cause.OWN_CLUSTER)) {
             cluster.runOnly(List.of()); // the former members stay off, and the survivor still has its flag
         } else if (story.has(Verb.RESTORE)
-                && Stream.of(Cause.REFUSED, Cause.TWO_CLUSTERS, Cause.OTHER_URLS, Cause.OWN_CLUSTER)
+                && Stream.of(Cause.REFUSED, Cause.TWO_CLUSTERS, Cause.OWN_CLUSTER)
                         .anyMatch(waits::containsValue)) {
             operator.restoreAll();
         } else {

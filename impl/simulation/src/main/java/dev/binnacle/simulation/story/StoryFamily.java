@@ -174,7 +174,7 @@ public enum StoryFamily {
             product(
                     List.of("found 3 new grown; write;", "found 3 new grown restored; write; list 123 alone;"),
                     List.of("stop; empty 1; run 1;"),
-                    List.of("", "idle 12; stop; run 1;"),
+                    List.of("", "idle 12; stop; run 1;", "stop; run 1;", "idle 1;".repeat(6)),
                     List.of("expect 1 own-cluster")),
             // Each machine has first run alone, as the Debian package starts it.
             product(
@@ -184,10 +184,12 @@ public enum StoryFamily {
             product(
                     List.of("found 3 new; snapshot; write; stop; restore"),
                     List.of(
-                            "ddd; expect 123 other-urls",
-                            "d--; serve 23; expect 1 other-urls",
+                            "ddd; expect 123 own-cluster",
+                            "d--; serve 23; expect 1 own-cluster",
                             "o--; serve 23; expect 1 own-cluster")),
             List.of(
+                    "found 3 new; snapshot; write; restore o--; list 1 alone; idle 123; empty 23; unlist 2; unlist 3; serve 1",
+                    "found 3 new; snapshot; write; stop; restore d--; idle 1; idle 123; expect 1 own-cluster",
                     "found 2 new; snapshot; write; stop; restore oo; serve 1; expect 2 own-cluster",
                     "found 3 new; snapshot; write; stop; restore oee; serve 1; unlist 2; unlist 3; list 1 all; grow; grow",
                     "found 1 new; snapshot; write; stop; restore d for-clients; serve 1; stop",

@@ -168,7 +168,6 @@ final class StoryProcedures {
         cluster.stop(machine);
         machine.empty();
         machine.setFlag("force-new-cluster", false);
-        cluster.onWipe(machine);
         judge.onWipe(machine);
     }
 
@@ -293,21 +292,13 @@ final class StoryProcedures {
         }
         running.stream()
                 .filter(machine -> judge.isIgnored(machine) && running.size() > 1)
-                .filter(machine -> asksForWipe(machine) || mayServeOn(machine))
+                .filter(StoryProcedures::asksForWipe)
                 .forEach(this::wipe);
         cluster.runOnly(running);
     }
 
     private static boolean asksForWipe(OperatedMachine machine) {
         return !machine.acceptsCalls() && Cause.of(machine.hindrance()).equals(Optional.of(Cause.OWN_CLUSTER));
-    }
-
-    /** {@link Exemption#OWN_CLUSTER}: a lone member with writes ignores callers after a minute or a restart. */
-    private boolean mayServeOn(OperatedMachine machine) {
-        return machine.acceptsCalls()
-                && machine.isAlone()
-                && !cluster.isNew(machine)
-                && !machine.keys().isEmpty();
     }
 
     // ---- the remedies if no member serves

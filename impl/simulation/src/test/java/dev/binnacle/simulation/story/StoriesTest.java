@@ -181,7 +181,7 @@ class StoriesTest {
 
     @Test
     void an_empty_member_joins_the_restored_one_although_a_former_member_knows_it() {
-        assertThat(play("found 3 new; snapshot; stop; restore r-e; run 23; run 123; serve 13"))
+        assertThat(play("found 3 new; snapshot; stop; restore r-e; run 2; run 23; run 123; serve 13"))
                 .isEqualTo(Ending.SOME_WAIT);
     }
 
@@ -264,9 +264,29 @@ class StoriesTest {
     }
 
     @Test
-    void members_that_were_restored_without_their_list_do_not_serve() {
-        assertThat(play("found 3 new; snapshot; stop; restore ddd; expect 123 other-urls"))
+    void of_members_that_were_restored_without_their_list_none_serves() {
+        assertThat(play("found 3 new; snapshot; stop; restore ddd; idle 3; idle 23; expect 123 own-cluster"))
                 .isEqualTo(Ending.ALL_WAIT);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stop; run 1;", "idle 1; idle 1; idle 1; idle 1; idle 1; idle 1;"})
+    void an_emptied_member_stops_for_its_cluster_after_a_restart_and_after_a_minute_too(String since) {
+        assertThat(play("found 3 new grown; stop; empty 1; run 1; " + since + " expect 1 own-cluster"))
+                .isEqualTo(Ending.SOME_WAIT);
+    }
+
+    @Test
+    void a_restored_first_member_serves_when_its_former_peers_are_gone() {
+        assertThat(play("found 3 new; snapshot; write; restore o--; list 1 alone; idle 123; empty 23; unlist 2;"
+                        + " unlist 3; expect service"))
+                .isEqualTo(Ending.ALL_SERVE);
+    }
+
+    @Test
+    void a_forced_member_serves_when_the_others_have_started_once_and_are_gone_again() {
+        assertThat(play("found 3 new; isolate 1; idle 1; idle 123; idle 1; expect service"))
+                .isEqualTo(Ending.ALL_SERVE);
     }
 
     @Test
@@ -301,9 +321,9 @@ class StoriesTest {
     }
 
     @Test
-    void a_forgotten_flag_does_not_end_the_majority_for_which_its_member_has_stopped() {
-        assertThat(play("found 3 new; isolate 1; serve 1; idle 123; force 1; idle 123; expect 1 own-cluster"))
-                .isEqualTo(Ending.ALL_WAIT); // the story counts only m1
+    void a_flag_that_had_no_effect_at_first_is_still_an_order() {
+        assertThat(play("found 3 new; force 1; serve 123; isolate 1; serve 1; idle 123; expect service"))
+                .isEqualTo(Ending.ALL_SERVE);
     }
 
     @Test

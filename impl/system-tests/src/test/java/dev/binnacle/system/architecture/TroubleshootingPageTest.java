@@ -17,13 +17,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** An operator who searches the manual for the words of a refusal, a warning or a finding finds them. */
 class TroubleshootingPageTest {
     private static final String HEALING = "impl/replication/src/main/java/dev/binnacle/replication/healing/";
-    private static final String MEMBERSHIP = "impl/replication/src/main/java/dev/binnacle/replication/membership/";
+    private static final String SERVING = "impl/replication/src/main/java/dev/binnacle/replication/serving/";
     private static final String NODE = "impl/node/src/main/java/dev/binnacle/node/";
 
     private static final Set<Status.Code> MISTAKES_OF_THE_CALLER = Set.of(
@@ -86,18 +87,21 @@ class TroubleshootingPageTest {
 
     @Test
     void every_reason_why_a_member_cannot_heal_is_on_the_page() {
-        List<String> obstacles =
-                matchesIn(HEALING + "ReplacementRequest.java", "(?:obstacle|NO_MAJORITY) = (\"(?s:.*?)\");");
+        List<String> obstacles = matchesIn(
+                SERVING + "Loss.java",
+                "(?s)((?<=NO_MAJORITY = ).*?;|\"another process.*?\"|(?<=Optional.of\\().*?;|\"the log in .*?\\);)");
 
         assertThat(obstacles)
-                .allSatisfy(obstacle -> assertThat(obstacle.split("[\",]"))
+                .hasSize(5)
+                .allSatisfy(obstacle -> assertThat(obstacle.split("[\",.;]"))
                         .anyMatch(words -> words.length() > 30 && page.contains(words.strip())));
     }
 
     @Test
     void the_reasons_for_waiting_in_the_manual_are_words_that_a_member_logs() {
-        String messages = (read(MEMBERSHIP + "FoundingRounds.java")
-                        + read(MEMBERSHIP + "Bootstrap.java")
+        String messages = (Stream.of("Founding", "Plan", "SlowLook", "Removal", "Rescue", "LoneMember")
+                                .map(name -> read(SERVING + name + ".java"))
+                                .collect(Collectors.joining())
                         + read("impl/datadir/src/main/java/dev/binnacle/datadir/restore/InitialRestore.java"))
                 .replaceAll("\"\\s*\\+ \"", "");
 

@@ -165,7 +165,12 @@ class DryRunTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"log-outputs=@new/folder/log", "auto-tls cert-file= key-file=", "max-request-bytes=2147483647"})
+            strings = {
+                "log-outputs=@new/folder/log",
+                "auto-tls cert-file= key-file=",
+                "max-request-bytes=2147483647",
+                "listen-peer-urls=unixs://@peer initial-advertise-peer-urls=unixs://@peer"
+            })
     void both_accept_unusual_flags_that_work(String settings) throws IOException {
         set(settings);
 

@@ -47,6 +47,9 @@ public final class HandshakeCheck {
         if (hello.version() != Hello.VERSION) {
             return HandshakeRefusal.PROTOCOL_VERSION;
         }
+        if (handler.dismisses(hello.fromMemberId())) {
+            return HandshakeRefusal.REMOVED;
+        }
         if (areDifferent(hello.clusterId(), clusterId)) {
             return HandshakeRefusal.CLUSTER_ID;
         }

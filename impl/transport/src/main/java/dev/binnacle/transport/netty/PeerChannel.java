@@ -70,6 +70,7 @@ final class PeerChannel implements OutboundConnection.Listener {
     private int idlePings;
     private long lastPongSentNs;
     private boolean isClosed;
+    private boolean isReportedAsForeign;
     private boolean isCallback; // of the last attempt
     private @Nullable OutboundConnection connection; // set while connecting, too
     private @Nullable ScheduledFuture<?> retry;
@@ -286,8 +287,8 @@ final class PeerChannel implements OutboundConnection.Listener {
         idlePings = 0;
         if (purpose == Purpose.MESSAGES) {
             counters.setConnected();
-            TransportContext.LOG.info(
-                    "connected to peer {} {}",
+            TransportContext.LOG.info( // in the words of etcd, for which Bitnami's script waits
+                    "established TCP streaming connection with remote peer {} {}",
                     TransportContext.hex(memberId),
                     isCallback ? "on a connection that it has opened" : "at " + ready.url());
         }
@@ -384,6 +385,13 @@ final class PeerChannel implements OutboundConnection.Listener {
         retry(lost, wasReady);
         if (wasReady && purpose != Purpose.URGENT) {
             transportContext.handler.onUnreachable(memberId);
+        }
+        if (refusal == HandshakeRefusal.CLUSTER_ID && !isReportedAsForeign) {
+            isReportedAsForeign = true; // once, and with the field of etcd, for which Bitnami's script waits
+            TransportContext.LOG
+                    .atWarn()
+                    .addKeyValue("error", refusal.description())
+                    .log("a peer has refused this member");
         }
         if (refusal != null) {
             transportContext.handler.onRefused(memberId, refusal);

@@ -1,0 +1,212 @@
+package dev.binnacle.replication.serving;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.binnacle.replication.config.PeerAddresses;
+import dev.binnacle.replication.fake.FakeTransport;
+import dev.binnacle.replication.fake.FakeTransport.SentRequest;
+import dev.binnacle.replication.fake.Members;
+import dev.binnacle.replication.fake.Settings;
+import dev.binnacle.replication.healing.Callers;
+import dev.binnacle.replication.lineage.Lineage;
+import dev.binnacle.replication.lineage.LogPosition;
+import dev.binnacle.replication.membership.InitialData;
+import dev.binnacle.replication.peer.PeerRpcCodec;
+import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
+import dev.binnacle.replication.rules.Action;
+import dev.binnacle.replication.runtime.ManualClock;
+import dev.binnacle.replication.runtime.ManualExecutor;
+import dev.binnacle.replication.runtime.Worker;
+import dev.binnacle.replication.storage.ClusterIds;
+import dev.binnacle.replication.storage.DataDirRecord;
+import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
+import dev.binnacle.replication.storage.DataDirRecord.Note;
+import dev.binnacle.replication.storage.DataDirRecord.Origin;
+import dev.binnacle.replication.storage.Findings;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberTable;
+import dev.binnacle.wal.format.WalIdentity;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The lone member has the name and the URL of m1. */
+class LoneMemberTest {
+    private final ManualClock clock = new ManualClock();
+    private final Replies answers = new Replies();
+    private final Callers callers = new Callers();
+    private Settings settings = new Settings();
+    private DataDirRecord record = recordOf(Origin.EMPTY);
+    private Set<Long> removed = Set.of();
+    private boolean hasWrites = true;
+    private boolean isLeader = true;
+    private ClusterMember self = Members.voter(1);
+
+    private static DataDirRecord recordOf(Origin origin) {
+        return DataDirRecord.create(new SplittableRandom(1), 0, origin, List.of());
+    }
+
+    private Situation member() {
+        Findings files = Findings.of(record, new WalIdentity(9, 1));
+        var own = new Own(settings.config(), files, new PeerAddresses(Optional::of), InitialData.NONE, clock);
+        var position = new LogPosition(9, 0, Lineage.UNKNOWN, 0, 0, isLeader);
+        return Situation.alone(own, position, new MemberTable(List.of(self), removed), hasWrites, !hasWrites);
+    }
+
+    private Action action() {
+        return answers.decide(member()).action();
+    }
+
+    private void answer(long id, String token, List<ClusterMember> members) {
+        var sender = new Sender(id, ClusterIds.ofToken(token), Map.of(), null);
+        answers.replies.put(Members.peerUrl(id), new ClusterMembers(9, members, 0, sender));
+    }
+
+    private void answerAsFormerCluster(long... ids) {
+        LongStream.of(ids).forEach(id -> answer(id, "token", Members.voters(1, 2, 3)));
+    }
+
+    @Test
+    void one_member_of_its_former_cluster_stops_a_member_that_has_begun_empty() {
+        answerAsFormerCluster(2);
+
+        assertThat(action()).isEqualTo(Action.STOP);
+        hasWrites = false;
+        assertThat(action()).isEqualTo(Action.SET_ASIDE);
+    }
+
+    @Test
+    void a_cluster_with_another_token_or_another_name_at_this_address_is_a_stranger() {
+        ClusterMember other = Members.voter(1).published("other", List.of("http://other:2379"));
+        answer(2, "another", Members.voters(1, 2, 3));
+        answer(3, "token", List.of(other, Members.voter(3), Members.voter(4)));
+
+        assertThat(action()).isEqualTo(Action.SERVE);
+        hasWrites = false;
+        assertThat(action()).isEqualTo(Action.SERVE);
+    }
+
+    @Test
+    void a_former_cluster_with_another_id_stops_a_member_only_with_a_majority() {
+        for (long id : List.of(2L, 3L)) {
+            assertThat(action()).isEqualTo(Action.SERVE);
+            var sender = new Sender(id, ClusterIds.ofToken("token"), Map.of(), null);
+            answers.replies.put(Members.peerUrl(id), new ClusterMembers(8, Members.voters(1, 2, 3), 0, sender));
+        }
+
+        assertThat(action()).isEqualTo(Action.STOP);
+    }
+
+    @Test
+    void a_survivor_to_which_no_client_has_written_yields_to_the_majority_that_it_has_left_out() {
+        record = recordOf(Origin.RESTORED).with(Note.RESCUED, true);
+        hasWrites = false;
+        answerAsFormerCluster(2, 3);
+
+        assertThat(action()).isEqualTo(Action.YIELD);
+    }
+
+    @Test
+    void a_cluster_that_has_only_added_its_address_stops_no_member_with_writes() {
+        answer(2, "token", List.of(Members.unstarted(1), Members.voter(2)));
+
+        assertThat(action()).isEqualTo(Action.SERVE);
+    }
+
+    @Test
+    void a_cluster_that_knows_this_very_data_dir_is_left_to_the_lineage() {
+        var sender = new Sender(2, ClusterIds.ofToken("token"), Map.of(1L, new KnownDataDir(0, record.id())), null);
+        answers.replies.put(Members.peerUrl(2), new ClusterMembers(9, Members.voters(1, 2, 3), 0, sender));
+
+        assertThat(action()).isEqualTo(Action.SERVE);
+    }
+
+    @Test
+    void a_restored_member_yields_only_while_its_former_cluster_has_a_majority() {
+        record = recordOf(Origin.RESTORED);
+        answerAsFormerCluster(2, 3);
+        assertThat(action()).isEqualTo(Action.YIELD);
+
+        answers.replies.remove(Members.peerUrl(3));
+
+        assertThat(action()).isEqualTo(Action.SERVE);
+    }
+
+    @Test
+    void a_forced_member_dismisses_the_former_majority_only_if_it_is_in_use_and_was_never_in_doubt() {
+        record = recordOf(Origin.RESTORED);
+        removed = Set.of(2L, 3L);
+        answerAsFormerCluster(2, 3);
+        assertThat(action()).isEqualTo(Action.DISMISS);
+        assertThat(answers.decide(member()).dismissedIds()).containsExactly(2L, 3L);
+
+        hasWrites = false;
+        assertThat(action()).isEqualTo(Action.YIELD);
+
+        hasWrites = true;
+        record = record.with(Note.DOUBTED, true);
+        assertThat(action()).isEqualTo(Action.YIELD);
+        assertThat(answers.decide(member()).dismissedIds()).isEmpty();
+    }
+
+    @Test
+    void a_survivor_dismisses_the_members_that_its_rescue_has_left_out() {
+        record = recordOf(Origin.RESTORED).with(Note.RESCUED, true);
+        answerAsFormerCluster(2);
+        answer(3, "another", Members.voters(1, 3, 4));
+        assertThat(answers.decide(member()).dismissedIds()).containsExactly(2L);
+    }
+
+    @Test
+    void a_member_that_was_restored_without_its_urls_waits_for_as_long_as_its_flags_list_others() {
+        record = recordOf(Origin.RESTORED);
+        self = new ClusterMember(7, "default", List.of("http://localhost:2380"), List.of(), false);
+        settings = new Settings().initialCluster(1, 2);
+
+        assertThat(action()).isEqualTo(Action.WAIT);
+        assertThat(answers.decide(member()).explanation()).contains("http://localhost:2380", "list only this member");
+        settings = new Settings();
+        assertThat(action()).isEqualTo(Action.SERVE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false, STOP", "false, true, STOP", "true, false, SERVE", "true, true, STOP"})
+    void of_two_lone_stores_of_one_list_the_later_one_stops(boolean leads, boolean doesOtherLead, Action expected) {
+        settings = new Settings().initialCluster(1, 2);
+        record = recordOf(Origin.RESTORED);
+        isLeader = leads;
+        var position = new LogPosition(8, 7, Lineage.UNKNOWN, 5, 0, doesOtherLead);
+        var sender = new Sender(2, ClusterIds.ofToken("token"), Map.of(), position);
+        answers.replies.put(Members.peerUrl(2), new ClusterMembers(8, Members.voters(2), 7, sender));
+
+        assertThat(action()).isEqualTo(expected);
+    }
+
+    @Test
+    void a_member_that_serves_asks_a_caller_at_once_although_a_listed_member_is_silent() {
+        settings = new Settings().initialCluster(1, 4);
+        FakeTransport transport = new FakeTransport(clock);
+        Worker worker = new Worker(new ManualExecutor(clock), failure -> {});
+        CompletableFuture<Verdict> verdict = new CompletableFuture<>();
+        new Survey(this::member, callers, () -> transport, worker, verdict::complete).beginRound();
+        assertThat(transport.takeRequests()).map(SentRequest::receiver).containsExactly(Members.peerUrl(4));
+
+        callers.add(List.of(Members.peerUrl(2)));
+        clock.advanceMs(250);
+        transport
+                .takeRequests()
+                .getFirst()
+                .answer(PeerRpcCodec.MEMBERS, Members.answerOf(9, Members.voters(1, 2, 3), 0));
+        clock.settle();
+
+        assertThat(verdict).isCompletedWithValueMatching(found -> found.action() == Action.STOP);
+    }
+}

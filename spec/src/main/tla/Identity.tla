@@ -1,0 +1,421 @@
+------------------------------ MODULE Identity ------------------------------
+(***************************************************************************)
+(* Founding, joining, healing, restore, rescue and --force-new-cluster, on *)
+(* machines that stop and lose their disks, with Serving!Decide as the     *)
+(* only decision.  A history is what one founding, restore, rescue or      *)
+(* force begins.  All steps are functions of one state, so that NoDeadEnd  *)
+(* can carry out the steps of the manual.                                  *)
+(*                                                                         *)
+(* Assumptions.  data-rules.md says what can happen without each.          *)
+(* - FirstStart: with the state new, an empty member that reaches no peer  *)
+(*   and has no backup founds a cluster.  That counts as no harm.          *)
+(* - Witness: a disk is lost only after all peers have met its member,     *)
+(*   unless their cluster was restored.                                    *)
+(* - SeenWrites: an order gives up the writes that only members have that  *)
+(*   do not answer, or only a backup that cannot be read.                  *)
+(* - FreshFlag: --force-new-cluster is an order, unless it has acted       *)
+(*   before and every run since has had it.                                *)
+(* - FewMachines: of two clusters that list one member, and that both have *)
+(*   a majority, one has only that member.  Three machines imply that.     *)
+(* - Names: a member is its name, its URLs and its token.  A cluster that  *)
+(*   has never met it, and that its flags do not list, has no claim to it. *)
+(* - Clocks: the time in the order of a rescue tells which data is older.  *)
+(* - Forward: no disk goes back in time.  The lineage judges that.         *)
+(*                                                                         *)
+(* Left out, and why.                                                      *)
+(* - Raft: a majority of a history's voters writes, and all that run have  *)
+(*   its log and its members at once.  Raft.tla and LostDisk.tla have it.  *)
+(* - Damaged files, and crashes within a step: StartRules and the          *)
+(*   simulation have them.  So the stakes JOINED, LOST, PAUSED and REMOVED *)
+(*   do not occur here.                                                    *)
+(***************************************************************************)
+EXTENDS Serving, FiniteSets, TLC
+
+CONSTANTS
+  Member,
+  State,        \* --initial-cluster-state
+  ListsAll,     \* whether --initial-cluster has all members, or only the member itself
+  HasBackup,    \* whether there is a continuous backup
+  Forgotten,    \* whether one member has had --force-new-cluster since an earlier recovery
+  MaxWipes, MaxWrites, MaxChanges, MaxRestores, MaxRescues, MaxForces, MaxHistories,
+  MaxDelays     \* how many answers may be older than the others of their survey
+
+VARIABLES world, used
+
+Symmetry == Permutations(Member)
+
+\* h is the history, or 0.  The note is "", "rival" or "doubted".  flagged says that --force-new-cluster has acted,
+\* and that every run since has had it.  A founder of `promised` has recorded this empty disk.
+\* `kept` is what a rescue has set aside, with 0 so that it is never empty.
+Empty == [h |-> 0, log |-> {}, met |-> {}, note |-> "", flagged |-> FALSE, promised |-> 0, kept |-> {}]
+DiskOf(h, log) == [Empty EXCEPT !.h = h, !.log = log]
+
+\* `log` has the acknowledged writes, and `base` those with which it began.  `from` is the history that was forced.
+\* The founders stand for the id of the cluster.
+History(kind, voters, log) ==
+  [kind |-> kind, voters |-> voters, founders |-> voters, added |-> {}, log |-> log, base |-> log,
+   from |-> 0, isOrder |-> TRUE]
+
+NoRescue == [survivor |-> {}, listed |-> {}, after |-> 0]
+Silence == [kind |-> "silent"]
+
+Voters(w, m) == w.history[w.disk[m].h].voters
+\* A function on the members.  TLC would evaluate it lazily, and then fails to apply a nested EXCEPT to it.
+Each(Value(_)) == TLCEval([m \in Member |-> Value(m)])
+
+Runs(w, m) == w.mode[m] \in {"runs", "follows"}
+Running(w, h) == {m \in Member : Runs(w, m) /\ w.disk[m].h = h}
+IsMajority(some, voters) == 2 * Cardinality(some \cap voters) > Cardinality(voters)
+LogOf(w, members) == UNION {w.disk[m].log : m \in members}
+\* Members that have joined a restored cluster elect nobody before one of them has its data.
+HasQuorum(w, h) ==
+  IsMajority(Running(w, h), w.history[h].voters) /\ w.history[h].base \subseteq LogOf(w, Running(w, h))
+Serves(w, m) == Runs(w, m) /\ HasQuorum(w, w.disk[m].h) /\ m \in Voters(w, m)
+IsLone(w, m) == w.disk[m].h # 0 /\ Voters(w, m) = {m} /\ w.disk[m].met = {}
+IsDue(w, m) == m \in w.rescue.listed /\ w.disk[m].h \in 1..w.rescue.after
+ListOf(w, m) == IF m \in w.rescue.listed THEN w.rescue.listed ELSE IF ListsAll THEN Member ELSE {m}
+StateOf(w, m) == IF m \in w.rescue.listed THEN "AUTO" ELSE State
+
+\* Raft.  Members that run meet each other, and a majority brings all of them up to date.
+Replicate(w) ==
+  [w EXCEPT !.disk = Each(LAMBDA m :
+     LET d == w.disk[m]
+         with == Running(w, d.h) \cap Voters(w, m)
+     IN IF ~Runs(w, m) \/ m \notin with THEN d
+        ELSE IF ~HasQuorum(w, d.h) THEN [d EXCEPT !.met = @ \cup (with \ {m})]
+        ELSE [d EXCEPT !.log = LogOf(w, with), !.met = (with \cup UNION {w.disk[n].met : n \in with}) \ {m}])]
+
+-----------------------------------------------------------------------------
+\* The survey
+
+AnswerOf(w, n) ==
+  LET d == w.disk[n]
+  IN IF Runs(w, n) THEN [kind |-> "cluster", h |-> d.h, log |-> d.log, met |-> d.met, of |-> w.history[d.h]]
+     ELSE IF w.mode[n] # "waits" THEN Silence
+     ELSE IF d.h = 0 THEN [kind |-> "empty", listed |-> ListOf(w, n), state |-> StateOf(w, n)]
+     ELSE IF IsDue(w, n) THEN [kind |-> "due", h |-> d.h, log |-> d.log]
+     ELSE Silence
+
+\* Those of its list and of its data, and those that call it.
+Asked(w, m) ==
+  (ListOf(w, m) \cup (IF w.disk[m].h = 0 THEN {} ELSE Voters(w, m))
+   \cup UNION {Voters(w, n) : n \in {k \in Member : Runs(w, k) /\ m \in Voters(w, k)}}) \ {m}
+
+Answers(w, m) ==
+  Each(LAMBDA n : IF w.delayed # <<>> /\ w.delayed[1] = m /\ w.delayed[2] = n THEN w.delayed[3]
+                  ELSE IF n \in Asked(w, m) THEN AnswerOf(w, n) ELSE Silence)
+
+Clusters(a) == {n \in Member : a[n].kind = "cluster"}
+Listing(a, m) == {n \in Clusters(a) : m \in a[n].of.voters}
+Knowing(a, m) == {n \in Listing(a, m) : m \in a[n].met}
+Senders(a, h) == {n \in Clusters(a) : a[n].h = h}
+Adding(a, m) == {n \in Listing(a, m) \ Knowing(a, m) : m \in a[n].of.added}
+IsOfFlags(w, m, of) == of.founders = ListOf(w, m)
+
+StakeOf(w, m) ==
+  LET d == w.disk[m]
+      of == w.history[d.h]
+  IN CASE d.h = 0 -> "EMPTY"
+       [] d.h # 0 /\ ~IsLone(w, m) ->
+            IF d.log # {} THEN "SHARED" ELSE IF d.met = {} /\ of.kind = "founded" THEN "UNMET" ELSE "UNWRITTEN"
+       [] OTHER ->
+            IF d.note = "rival" THEN "STOPPED"
+            ELSE IF of.kind = "founded" THEN (IF d.log = {} THEN "UNUSED" ELSE "WRITTEN")
+            ELSE IF d.note # "doubted" /\ (of.kind = "rescued" \/ of.from # 0) /\ d.log # of.base THEN "CONFIRMED"
+            ELSE "ORDERED"
+
+Awaiting(w, m, a) == (Listing(a, m) \ Knowing(a, m)) \cup Senders(a, w.disk[m].promised)
+
+Witnesses(w, m, a) ==
+  {n \in Knowing(a, m) : /\ w.disk[m].promised # a[n].h
+                         /\ \A k \in Clusters(a) \ Knowing(a, m) : a[k].h = a[n].h \/ a[k].of.kind = "founded"}
+
+EmptySees(w, m, a, sign) ==
+  CASE sign = "KNOWN" -> Witnesses(w, m, a) # {}
+    [] sign = "ADDED" -> Adding(a, m) # {}
+    [] sign = "RECORDED" -> Senders(a, w.disk[m].promised) # {}
+    [] sign = "LISTED" -> Awaiting(w, m, a) # {}
+    [] sign = "TWO_CLUSTERS" -> Cardinality({a[n].h : n \in Clusters(a)}) > 1
+    [] sign = "OTHER_CLUSTER" ->
+         IF StateOf(w, m) = "EXISTING" THEN Clusters(a) # {} /\ Awaiting(w, m, a) = {}
+         ELSE \E n \in Clusters(a) : n \notin Listing(a, m) \/ ~IsOfFlags(w, m, a[n].of)
+    [] sign = "UNHEARD" ->
+         \E n \in Listing(a, m) \ Adding(a, m) :
+           a[n].of.kind # "founded" /\ \E k \in a[n].of.voters \ {m} : a[k] = Silence
+    [] sign = "SILENT" ->
+         \E n \in ListOf(w, m) \ {m} :
+           n \notin Clusters(a) \ Knowing(a, m) /\ a[n] # [kind |-> "empty", listed |-> ListOf(w, m), state |-> "AUTO"]
+    [] sign = "UNCONFIRMED" -> StateOf(w, m) = "AUTO" /\ a # Answers([w EXCEPT !.delayed = <<>>], m)
+    [] sign = "OTHERS_FIRST" -> m \in w.rescue.listed \ w.rescue.survivor
+    [] sign = "BACKUP" -> IF m \in w.rescue.survivor THEN w.disk[m].kept = {} ELSE HasBackup
+    [] OTHER -> FALSE
+
+Replaced(w, m, a) ==
+  LET of == w.history[w.disk[m].h]
+  IN IF of.kind = "rescued" THEN Knowing(a, m) ELSE Senders(a, of.from)
+
+LoneSees(w, m, a, sign) ==
+  CASE sign = "EXPECTED" -> ListOf(w, m) # {m} \/ Listing(a, m) # {}
+    [] sign = "KNOWN" -> \E n \in Knowing(a, m) : a[n].of.founders = w.history[w.disk[m].h].founders
+    [] sign = "REPLACED" -> Replaced(w, m, a) # {}
+    [] sign = "MAJORITY" ->
+         \E n \in Listing(a, m) : IsMajority(Senders(a, a[n].h), a[n].of.voters) /\ n \in ListOf(w, m) \cup Knowing(a, m)
+    [] sign = "OTHER_STORE" -> \E n \in Clusters(a) \cap ListOf(w, m) : a[n].of.voters = {n} /\ a[n].log # {}
+    [] OTHER -> FALSE
+
+IsAhead(answer, h, log) == answer.kind \in {"cluster", "due"} /\ answer.h = h /\ ~(answer.log \subseteq log)
+IsBackupAhead(w, m) ==
+  HasBackup /\ w.isBackupUp /\ ~IsLone(w, m) /\ w.backup.h = w.disk[m].h /\ ~(w.backup.log \subseteq w.disk[m].log)
+
+ForcedSees(w, m, a, sign) ==
+  CASE sign = "MAJORITY" -> Senders(a, w.disk[m].h) # {} /\ IsMajority(Senders(a, w.disk[m].h) \cup {m}, Voters(w, m))
+    [] sign = "NEWER" -> \E n \in Member : IsAhead(a[n], w.disk[m].h, w.disk[m].log)
+    [] sign = "BACKUP" -> IsBackupAhead(w, m)
+    [] OTHER -> FALSE
+
+RescuedSees(w, m, a, sign) ==
+  LET all == [a EXCEPT ![m] = [kind |-> "due", h |-> w.disk[m].h, log |-> w.disk[m].log]]
+      survivor == all[CHOOSE n \in w.rescue.survivor : TRUE]
+      hasMajority == IsMajority(Senders(a, w.disk[m].h), Voters(w, m))
+  IN CASE sign = "MAJORITY" -> hasMajority
+       [] sign = "RUNNING" -> hasMajority \/ Clusters(a) \cap w.rescue.listed # {}
+       [] sign = "NEWER" -> survivor.kind = "due" /\ \E n \in Member : IsAhead(all[n], survivor.h, survivor.log)
+       [] sign = "NO_SOURCE" -> survivor.kind = "empty"
+       [] sign = "SILENT" -> \E n \in w.rescue.listed : all[n] = Silence
+       [] sign = "OTHERS_FIRST" -> m \in w.rescue.survivor /\ \E n \in w.rescue.listed : a[n].kind = "due"
+       [] sign = "BACKUP" -> IsBackupAhead(w, m)
+       [] OTHER -> FALSE
+
+-----------------------------------------------------------------------------
+\* What a member does.  `harm` records that it has given up a write without an order that names the cluster.
+
+Mode(w, m, mode) == [w EXCEPT !.mode[m] = mode]
+SetMode(w, members, mode) == [w EXCEPT !.mode = Each(LAMBDA m : IF m \in members THEN mode ELSE w.mode[m])]
+Harm(w, isHarm) == [w EXCEPT !.harm = @ \/ isHarm]
+Run(w, m) == [w EXCEPT !.mode[m] = "runs", !.disk[m].flagged = @ /\ m \in w.forced]
+Begin(w, m, history) ==
+  [w EXCEPT !.history = Append(@, history), !.disk[m] = DiskOf(Len(w.history) + 1, history.log)]
+Drop(w, m) == Harm([w EXCEPT !.disk[m] = Empty, !.mode[m] = "waits"], w.disk[m].log # {})
+
+Found(w, m) ==
+  LET listed == ListOf(w, m)
+      isAuto == StateOf(w, m) = "AUTO"
+      isRescue == m \in w.rescue.survivor
+      begun == Begin(w, m, History(IF isRescue THEN "rescued" ELSE "founded", listed, w.disk[m].kept))
+      recorded == [begun EXCEPT !.disk = Each(LAMBDA n :
+                     IF ~isAuto \/ n \notin listed THEN begun.disk[n]
+                     ELSE IF n = m THEN [begun.disk[n] EXCEPT !.met = listed \ {m}]
+                     ELSE [begun.disk[n] EXCEPT !.promised = Len(begun.history)])]
+  IN Harm(Run(recorded, m), ~isRescue /\ (HasBackup \/ (isAuto /\ LogOf(w, listed) # {})))
+
+ActEmpty(w, m, a) ==
+  LET action == Decide("EMPTY", StateOf(w, m), LAMBDA sign : EmptySees(w, m, a, sign))[2]
+      best == IF Adding(a, m) # {} THEN Adding(a, m) ELSE Awaiting(w, m, a)
+      newest(ids) == CHOOSE h \in ids : \A other \in ids : other <= h
+      \* The leader gives out a generation only with a majority of the others.
+      healers == {h \in {a[n].h : n \in Witnesses(w, m, a)} : HasQuorum(w, h) /\ m \in w.history[h].voters}
+      join(h) == Run([w EXCEPT !.disk[m] = DiskOf(h, {})], m)
+  IN CASE action = "FOUND" -> Found(w, m)
+       [] action = "JOIN" -> join(newest({a[n].h : n \in best}))
+       [] action = "HEAL" -> IF healers = {} THEN Mode(w, m, "lost") ELSE join(newest(healers))
+       [] action = "EXIT" -> Mode(w, m, "ended")
+       [] OTHER -> Mode(w, m, "waits")
+
+ActLone(w, m, a) ==
+  LET action == Decide(StakeOf(w, m), StateOf(w, m), LAMBDA sign : LoneSees(w, m, a, sign))[2]
+      former == {n \in Replaced(w, m, a) : Runs(w, n) /\ w.disk[n].h = a[n].h}
+  IN CASE action = "SERVE" -> IF Runs(w, m) THEN w ELSE Run(w, m)
+       [] action = "SET_ASIDE" -> Drop(w, m)
+       [] action = "STOP" -> [w EXCEPT !.mode[m] = "waits", !.disk[m].note = "rival"]
+       [] action = "YIELD" -> [w EXCEPT !.mode[m] = "waits", !.disk[m].note = "doubted"]
+       [] action = "DISMISS" ->
+            Harm(Run(SetMode(w, former, "ended"), m),
+                 ~w.history[w.disk[m].h].isOrder /\ ~(LogOf(w, former) \subseteq w.disk[m].log))
+       [] OTHER -> Mode(w, m, "waits")
+
+Force(w, m, a) ==
+  LET d == w.disk[m]
+      of == w.history[d.h]
+      isAlone == of.voters = {m}
+      forced == IF isAlone THEN [w EXCEPT !.history[d.h] = [of EXCEPT !.kind = IF @ = "founded" THEN "forced" ELSE @,
+                                                                      !.isOrder = @ \/ ~d.flagged]]
+                ELSE Begin(w, m, [History("forced", {m}, d.log)
+                                    EXCEPT !.from = d.h, !.founders = of.founders, !.isOrder = ~d.flagged])
+      isDoubted == d.flagged /\ (d.note = "doubted" \/ ~isAlone)
+  IN Harm([forced EXCEPT !.disk[m].note = IF isDoubted THEN "doubted" ELSE "", !.disk[m].flagged = TRUE,
+                         !.disk[m].met = {}, !.mode[m] = "waits"],
+          IsBackupAhead(w, m) \/ ~(UNION {a[n].log : n \in Senders(a, d.h)} \subseteq d.log))
+
+ActForced(w, m, a) ==
+  LET action == Decide("SHARED", "FORCE", LAMBDA sign : ForcedSees(w, m, a, sign))[2]
+  IN CASE action = "SERVE" -> Run(w, m)
+       [] action = "EXIT" -> Mode(w, m, "ended")
+       [] OTHER -> Force(w, m, a)
+
+ActRescued(w, m, a) ==
+  LET d == w.disk[m]
+      isSurvivor == m \in w.rescue.survivor
+      action == Decide(IF w.mode[m] = "follows" THEN "FOLLOWING" ELSE "SHARED", IF isSurvivor THEN "SURVIVE" ELSE "RESCUE",
+                       LAMBDA sign : RescuedSees(w, m, a, sign))[2]
+      isLeftBehind(n) == w.disk[n].h = d.h /\ w.mode[n] = "waits" /\ ~(d.log \subseteq w.disk[n].log)
+  IN CASE action = "SERVE" -> Mode(w, m, "follows")
+       [] action = "SET_ASIDE" ->
+            Harm([w EXCEPT !.disk[m] = [Empty EXCEPT !.kept = d.log \cup {0}], !.mode[m] = "waits"],
+                 IF isSurvivor THEN IsBackupAhead(w, m) ELSE \E n \in w.rescue.survivor : isLeftBehind(n))
+       [] OTHER -> Mode(w, m, "waits")
+
+\* Members of two histories that list each other shake hands.
+Meet(w, m) ==
+  LET d == w.disk[m]
+      peers == {n \in Voters(w, m) : Runs(w, n) /\ w.disk[n].h # d.h /\ m \in Voters(w, n)}
+      contact(n) == IF n \in d.met THEN "PEER_LOST"
+                    ELSE IF w.history[d.h].kind # "founded" THEN "PRE_RESTORE"
+                    ELSE IF m \in w.disk[n].met THEN "STRANGER"
+                    ELSE IF w.history[w.disk[n].h].kind # "founded" THEN "PEER_RESTORED" ELSE "MATCHING"
+      \* Founders with the same flags write the same first entries, so an UNMET one may as well join the other.
+      givesWay(n) == LET action == Admit(StakeOf(w, m), contact(n))
+                     IN \/ action \in {"HEAL", "SET_ASIDE"}
+                        \/ action = "PAUSE" /\ HasQuorum(w, w.disk[n].h)
+                        \/ action = "SERVE" /\ StakeOf(w, m) = "UNMET"
+  IN IF m \notin Voters(w, m) THEN Mode(w, m, "ended")
+     ELSE IF \E n \in peers : givesWay(n) THEN Drop(w, m) ELSE w
+
+\* A start, or the end of another survey.  New flags count only from the next start on.
+Act(w, m) ==
+  LET a == Answers(w, m)
+      next == IF w.disk[m].h = 0 THEN ActEmpty(w, m, a)
+              ELSE IF IsDue(w, m) /\ w.mode[m] # "runs" THEN ActRescued(w, m, a)
+              ELSE IF m \in w.forced /\ w.mode[m] \in {"off", "starts"} /\ m \in Voters(w, m) THEN ActForced(w, m, a)
+              ELSE IF IsLone(w, m) THEN ActLone(w, m, a)
+              ELSE IF Runs(w, m) THEN Meet(w, m) ELSE Run(w, m)
+  IN Replicate([next EXCEPT !.delayed = IF @ # <<>> /\ @[1] = m THEN <<>> ELSE @])
+
+-----------------------------------------------------------------------------
+\* What operators and clients do
+
+Restore(w, members, voters, log) ==
+  [w EXCEPT !.history = Append(@, History("restored", voters, log)),
+            !.disk = Each(LAMBDA m : IF m \in members THEN DiskOf(Len(w.history) + 1, log) ELSE w.disk[m])]
+
+Rescue(w, survivor, listed) ==
+  [w EXCEPT !.rescue = [survivor |-> {survivor}, listed |-> listed, after |-> Len(w.history)], !.forced = @ \ listed]
+
+\* A member that is listed already is removed first, so it gets a new id.
+Add(w, h, m) ==
+  [w EXCEPT !.history[h].voters = @ \cup {m}, !.history[h].added = @ \cup {m},
+            !.disk = Each(LAMBDA n : IF w.disk[n].h = h THEN [w.disk[n] EXCEPT !.met = @ \ {m}] ELSE w.disk[n])]
+
+Write(w, h, write) ==
+  [w EXCEPT !.history[h].log = @ \cup {write},
+            !.disk = Each(LAMBDA m : [w.disk[m] EXCEPT !.log = IF m \in Running(w, h) THEN @ \cup {write} ELSE @]),
+            !.backup = IF HasBackup /\ w.isBackupUp /\ @.h = h THEN [@ EXCEPT !.log = w.history[h].log \cup {write}] ELSE @]
+
+\* The assumption Witness.
+MayLoseDisk(w, m) ==
+  LET h == w.disk[m].h
+  IN h # 0 /\ \/ w.history[h].kind = "restored" /\ m \notin w.history[h].added
+              \/ \A n \in Member \ {m} : w.disk[n].h = h => m \in w.disk[n].met
+
+Init ==
+  /\ \E forced \in IF Forgotten THEN {{m} : m \in Member} ELSE {{}},
+        founders \in IF ListsAll THEN {Member} ELSE {{m} : m \in Member} :
+       world = [mode |-> [m \in Member |-> "runs"],
+                disk |-> [m \in Member |-> [DiskOf(1, {1}) EXCEPT !.met = Member \ {m}, !.flagged = m \in forced]],
+                history |-> <<[History("founded", Member, {1}) EXCEPT !.founders = founders]>>,
+                forced |-> forced, rescue |-> NoRescue, backup |-> [h |-> 1, log |-> {1}], isBackupUp |-> TRUE,
+                delayed |-> <<>>, harm |-> FALSE]
+  /\ used = [wipes |-> 0, writes |-> 0, changes |-> 0, restores |-> 0, rescues |-> 0, forces |-> 0, delays |-> 0]
+
+Step(next) == world' = next /\ Len(world'.history) <= MaxHistories
+Free(next) == Step(next) /\ UNCHANGED used
+Counted(kind, max, next) == used[kind] < max /\ used' = [used EXCEPT ![kind] = @ + 1] /\ Step(next)
+IsOff(members) == \A m \in members : world.mode[m] = "off"
+
+Next ==
+  \/ \E m \in Member :
+       \/ world.mode[m] # "ended" /\ Free(Act(world, m))
+       \/ ~IsOff({m}) /\ Free(Mode(world, m, "off"))
+       \/ /\ IsOff({m})
+          /\ \/ MayLoseDisk(world, m) /\ Counted("wipes", MaxWipes, [world EXCEPT !.disk[m] = Empty])
+             \/ Counted("forces", MaxForces, [world EXCEPT !.forced = @ \cup {m}])
+             \/ m \in world.forced /\ Free([world EXCEPT !.forced = @ \ {m}])
+             \/ \E voters \in {{m}, Member} : Counted("restores", MaxRestores, Restore(world, {m}, voters, {1}))
+       \/ \E listed \in {{m}, Member} : Counted("rescues", MaxRescues, Rescue(world, m, listed))
+       \/ /\ world.delayed = <<>> /\ (world.disk[m].h = 0 \/ m \in world.forced \/ IsDue(world, m) \/ IsLone(world, m))
+          /\ \E n \in Member \ {m} :
+               Counted("delays", MaxDelays, [world EXCEPT !.delayed = <<m, n, Answers(world, m)[n]>>])
+  \/ IsOff(Member) /\ Counted("restores", MaxRestores, Restore(world, Member, Member, {1}))
+  \/ \E h \in DOMAIN world.history :
+       /\ HasQuorum(world, h)
+       /\ \/ Counted("writes", MaxWrites, Write(world, h, used.writes + 2))
+          \/ \E m \in Member :
+               \/ world.disk[m] = Empty /\ Counted("changes", MaxChanges, Add(world, h, m))
+               \/ /\ IsOff({m}) /\ m \in world.history[h].voters
+                  /\ Counted("changes", MaxChanges, [world EXCEPT !.history[h].voters = @ \ {m}])
+  \/ HasBackup /\ Free([world EXCEPT !.isBackupUp = ~@])
+
+Spec == Init /\ [][Next]_<<world, used>>
+
+-----------------------------------------------------------------------------
+\* The properties
+
+\* No acknowledged write is given up, unless an operator's order names that cluster.
+NoWriteGivenUp ==
+  /\ ~world.harm
+  /\ \A m \in Member : Serves(world, m) => world.history[world.disk[m].h].log \subseteq world.disk[m].log
+
+Restless(w) == {m \in Member : w.mode[m] \notin {"off", "ended"} /\ Act(w, m) # w}
+
+\* All members were started, and a further survey changes nothing.
+IsSettled == world.delayed = <<>> /\ (\A m \in Member : world.mode[m] # "off") /\ Restless(world) = {}
+
+\* Once the members can talk, no member serves beside another store that has it as a member too.
+OneStore ==
+  \/ ~\E m, n \in Member :
+        /\ Serves(world, m) /\ Serves(world, n) /\ world.disk[m].h # world.disk[n].h
+        /\ \/ m \in Voters(world, n) /\ (m \in world.disk[n].met \/ n \in ListOf(world, m))
+           \/ IsLone(world, m) /\ IsLone(world, n) /\ m \in ListOf(world, n)
+  \/ ~IsSettled
+
+RECURSIVE Settle(_, _)
+Settle(w, stepCount) ==
+  LET restless == Restless(w)
+  IN IF restless = {} \/ stepCount = 0 THEN w ELSE Settle(Act(w, CHOOSE m \in restless : TRUE), stepCount - 1)
+
+Only(w, members) == SetMode(SetMode(w, Member, "off"), members, "starts")
+Unflagged(w) == [w EXCEPT !.forced = {}, !.rescue = NoRescue, !.isBackupUp = TRUE]
+
+\* The step that the manual names for a member with data.  It gives up only data that another copy contains.
+KeepData(w, m) ==
+  LET d == w.disk[m]
+      peers == {n \in Member : w.disk[n].h = d.h}
+      newest == CHOOSE n \in peers : w.disk[n].log = LogOf(w, peers)
+  IN IF StakeOf(w, m) = "STOPPED" /\ ~IsDue(w, m) THEN [Only(w, {m}) EXCEPT !.forced = {m}]
+     ELSE IF IsLone(w, m) /\ ~IsDue(w, m) THEN SetMode(w, Member \ {m}, "off")
+     ELSE IF \E n \in peers : Serves(w, n)
+          THEN IF m \in Voters(w, m) THEN Mode(Unflagged(w), m, "starts")
+               ELSE Mode(Add([Unflagged(w) EXCEPT !.disk[m] = Empty], d.h, m), m, "starts")
+     ELSE IF IsBackupAhead(Unflagged(w), newest) THEN Only(Restore(Unflagged(w), peers, peers, w.backup.log), peers)
+     ELSE Only(Rescue(Unflagged(w), newest, peers), peers)
+
+\* An empty member is added to the store that serves.  If there is none, the data that is left comes first.
+WayOut(w, m) ==
+  LET serving == {n \in Member : Serves(w, n)}
+      withData == {n \in Member : w.disk[n].h # 0}
+      kept == UNION {w.disk[n].kept : n \in Member}
+  IN IF m \in withData THEN KeepData(w, m)
+     ELSE IF serving # {} THEN Mode(Add(Unflagged(w), w.disk[CHOOSE n \in serving : TRUE].h, m), m, "starts")
+     ELSE IF withData # {} THEN KeepData(w, CHOOSE n \in withData : TRUE)
+     ELSE Only(Restore(Unflagged(w), Member, Member, kept \cup w.backup.log), Member)
+
+RECURSIVE Escapes(_, _, _, _)
+Escapes(w, m, writes, stepCount) ==
+  IF Serves(w, m) THEN writes \subseteq w.disk[m].log /\ ~w.harm
+  ELSE stepCount > 0 /\ Escapes(Settle(WayOut(w, m), 20), m, writes, stepCount - 1)
+
+\* From each wait, at most three steps of the manual lead to service, with all writes that the member's cluster has left.
+NoDeadEnd ==
+  IsSettled => \A m \in Member :
+    LET h == world.disk[m].h
+    IN Escapes(world, m, IF h = 0 THEN {} ELSE LogOf(world, {n \in Member : world.disk[n].h = h}), 3)
+=============================================================================
