@@ -26,8 +26,7 @@
 (* - Raft: a majority of a history's voters writes, and all that run have  *)
 (*   its log and its members at once.  Raft.tla and LostDisk.tla have it.  *)
 (* - Damaged files, and crashes within a step: StartRules and the          *)
-(*   simulation have them.  So the stakes JOINED, LOST, PAUSED and REMOVED *)
-(*   do not occur here.                                                    *)
+(*   simulation have them.                                                 *)
 (***************************************************************************)
 EXTENDS Serving, FiniteSets, TLC
 
@@ -44,17 +43,18 @@ VARIABLES world, used
 
 Symmetry == Permutations(Member)
 
-\* h is the history, or 0.  The note is "", "rival" or "doubted".  flagged says that --force-new-cluster has acted,
-\* and that every run since has had it.  A founder of `promised` has recorded this empty disk.
+\* h is the history, or 0.  The note is "", "rival", "doubted", "joined" until the first entry arrives, or "removed"
+\* if the history has removed the id of this disk.  flagged says that --force-new-cluster has acted, and that every run
+\* since has had it.  A founder of `promised` has recorded this empty disk.
 \* `kept` is what a rescue has set aside, with 0 so that it is never empty.
 Empty == [h |-> 0, log |-> {}, met |-> {}, note |-> "", flagged |-> FALSE, promised |-> 0, kept |-> {}]
 DiskOf(h, log) == [Empty EXCEPT !.h = h, !.log = log]
 
 \* `log` has the acknowledged writes, and `base` those with which it began.  `from` is the history that was forced.
-\* The founders stand for the id of the cluster.
+\* The founders stand for the id of the cluster.  A restore with only --data-dir lacks the URLs of the flags.
 History(kind, voters, log) ==
   [kind |-> kind, voters |-> voters, founders |-> voters, added |-> {}, log |-> log, base |-> log,
-   from |-> 0, isOrder |-> TRUE]
+   from |-> 0, isOrder |-> TRUE, hasUrls |-> TRUE]
 
 NoRescue == [survivor |-> {}, listed |-> {}, after |-> 0]
 Silence == [kind |-> "silent"]
@@ -64,16 +64,18 @@ Voters(w, m) == w.history[w.disk[m].h].voters
 Each(Value(_)) == TLCEval([m \in Member |-> Value(m)])
 
 Runs(w, m) == w.mode[m] \in {"runs", "follows"}
-Running(w, h) == {m \in Member : Runs(w, m) /\ w.disk[m].h = h}
+IsMember(w, m) == m \in Voters(w, m) /\ w.disk[m].note # "removed"
+IsJoined(w, m) == w.disk[m].note = "joined"
+Running(w, h) == {m \in Member : Runs(w, m) /\ w.disk[m].h = h /\ w.disk[m].note # "removed"}
 IsMajority(some, voters) == 2 * Cardinality(some \cap voters) > Cardinality(voters)
 LogOf(w, members) == UNION {w.disk[m].log : m \in members}
 \* Members that have joined a restored cluster elect nobody before one of them has its data.
 HasQuorum(w, h) ==
   IsMajority(Running(w, h), w.history[h].voters) /\ w.history[h].base \subseteq LogOf(w, Running(w, h))
-Serves(w, m) == Runs(w, m) /\ HasQuorum(w, w.disk[m].h) /\ m \in Voters(w, m)
-IsLone(w, m) == w.disk[m].h # 0 /\ Voters(w, m) = {m} /\ w.disk[m].met = {}
-IsDue(w, m) == m \in w.rescue.listed /\ w.disk[m].h \in 1..w.rescue.after
-ListOf(w, m) == IF m \in w.rescue.listed THEN w.rescue.listed ELSE IF ListsAll THEN Member ELSE {m}
+Serves(w, m) == Runs(w, m) /\ HasQuorum(w, w.disk[m].h) /\ IsMember(w, m) /\ ~IsJoined(w, m)
+IsLone(w, m) == w.disk[m].h # 0 /\ Voters(w, m) = {m} /\ w.disk[m].met = {} /\ IsMember(w, m) /\ ~IsJoined(w, m)
+IsDue(w, m) == m \in w.rescue.listed /\ w.disk[m].h \in 1..w.rescue.after /\ ~IsJoined(w, m)
+ListOf(w, m) == IF m \in w.rescue.listed THEN w.rescue.listed ELSE IF ListsAll /\ m \notin w.alone THEN Member ELSE {m}
 StateOf(w, m) == IF m \in w.rescue.listed THEN "AUTO" ELSE State
 
 \* Raft.  Members that run meet each other, and a majority brings all of them up to date.
@@ -83,7 +85,8 @@ Replicate(w) ==
          with == Running(w, d.h) \cap Voters(w, m)
      IN IF ~Runs(w, m) \/ m \notin with THEN d
         ELSE IF ~HasQuorum(w, d.h) THEN [d EXCEPT !.met = @ \cup (with \ {m})]
-        ELSE [d EXCEPT !.log = LogOf(w, with), !.met = (with \cup UNION {w.disk[n].met : n \in with}) \ {m}])]
+        ELSE [d EXCEPT !.log = LogOf(w, with), !.met = (with \cup UNION {w.disk[n].met : n \in with}) \ {m},
+                       !.note = IF @ = "joined" THEN "" ELSE @])]
 
 -----------------------------------------------------------------------------
 \* The survey
@@ -98,7 +101,7 @@ AnswerOf(w, n) ==
 
 \* Those of its list and of its data, and those that call it.
 Asked(w, m) ==
-  (ListOf(w, m) \cup (IF w.disk[m].h = 0 THEN {} ELSE Voters(w, m))
+  (ListOf(w, m) \cup w.witnesses[m] \cup (IF w.disk[m].h = 0 THEN {} ELSE Voters(w, m))
    \cup UNION {Voters(w, n) : n \in {k \in Member : Runs(w, k) /\ m \in Voters(w, k)}}) \ {m}
 
 Answers(w, m) ==
@@ -116,7 +119,8 @@ StakeOf(w, m) ==
   LET d == w.disk[m]
       of == w.history[d.h]
   IN CASE d.h = 0 -> "EMPTY"
-       [] d.h # 0 /\ ~IsLone(w, m) ->
+       [] IsJoined(w, m) -> "JOINED"
+       [] d.h # 0 /\ ~IsJoined(w, m) /\ ~IsLone(w, m) ->
             IF d.log # {} THEN "SHARED" ELSE IF d.met = {} /\ of.kind = "founded" THEN "UNMET" ELSE "UNWRITTEN"
        [] OTHER ->
             IF d.note = "rival" THEN "STOPPED"
@@ -124,14 +128,15 @@ StakeOf(w, m) ==
             ELSE IF d.note # "doubted" /\ (of.kind = "rescued" \/ of.from # 0) /\ d.log # of.base THEN "CONFIRMED"
             ELSE "ORDERED"
 
-Awaiting(w, m, a) == (Listing(a, m) \ Knowing(a, m)) \cup Senders(a, w.disk[m].promised)
+Awaiting(w, m, a) ==
+  IF IsJoined(w, m) THEN Listing(a, m) ELSE (Listing(a, m) \ Knowing(a, m)) \cup Senders(a, w.disk[m].promised)
 
 Witnesses(w, m, a) ==
   {n \in Knowing(a, m) : /\ w.disk[m].promised # a[n].h
                          /\ \A k \in Clusters(a) \ Knowing(a, m) : a[k].h = a[n].h \/ a[k].of.kind = "founded"}
 
 EmptySees(w, m, a, sign) ==
-  CASE sign = "KNOWN" -> Witnesses(w, m, a) # {}
+  CASE sign = "KNOWN" -> ~IsJoined(w, m) /\ Witnesses(w, m, a) # {}
     [] sign = "ADDED" -> Adding(a, m) # {}
     [] sign = "RECORDED" -> Senders(a, w.disk[m].promised) # {}
     [] sign = "LISTED" -> Awaiting(w, m, a) # {}
@@ -141,7 +146,7 @@ EmptySees(w, m, a, sign) ==
          ELSE \E n \in Clusters(a) : n \notin Listing(a, m) \/ ~IsOfFlags(w, m, a[n].of)
     [] sign = "UNHEARD" ->
          \E n \in Listing(a, m) \ Adding(a, m) :
-           a[n].of.kind # "founded" /\ \E k \in a[n].of.voters \ {m} : a[k] = Silence
+           ~IsJoined(w, m) /\ a[n].of.kind # "founded" /\ \E k \in a[n].of.voters \ {m} : a[k] = Silence
     [] sign = "SILENT" ->
          \E n \in ListOf(w, m) \ {m} :
            n \notin Clusters(a) \ Knowing(a, m) /\ a[n] # [kind |-> "empty", listed |-> ListOf(w, m), state |-> "AUTO"]
@@ -156,11 +161,27 @@ Replaced(w, m, a) ==
 
 LoneSees(w, m, a, sign) ==
   CASE sign = "EXPECTED" -> ListOf(w, m) # {m} \/ Listing(a, m) # {}
+    [] sign = "OTHER_URLS" -> ListOf(w, m) # {m} /\ ~w.history[w.disk[m].h].hasUrls
     [] sign = "KNOWN" -> \E n \in Knowing(a, m) : a[n].of.founders = w.history[w.disk[m].h].founders
     [] sign = "REPLACED" -> Replaced(w, m, a) # {}
     [] sign = "MAJORITY" ->
          \E n \in Listing(a, m) : IsMajority(Senders(a, a[n].h), a[n].of.voters) /\ n \in ListOf(w, m) \cup Knowing(a, m)
     [] sign = "OTHER_STORE" -> \E n \in Clusters(a) \cap ListOf(w, m) : a[n].of.voters = {n} /\ a[n].log # {}
+    [] OTHER -> FALSE
+
+\* The data of another cluster, or of another restore, never replaces the files of a member.
+IsSource(w, m, answer) ==
+  LET h == w.disk[m].h
+  IN h \in {0, answer.h} \/ (w.history[h].kind = "founded" /\ w.history[h].founders = answer.of.founders)
+
+LossSees(w, m, a, sign) ==
+  CASE sign = "SILENT" -> \A n \in w.witnesses[m] : a[n] = Silence
+    [] sign = "RETRACTED" ->
+         \E n \in w.witnesses[m] :
+           \/ a[n].kind = "empty"
+           \/ n \in Clusters(a) \ Knowing(a, m) /\ (n \in Listing(a, m) => IsSource(w, m, a[n]))
+           \/ w.disk[m].h = 0 /\ \E k \in Listing(a, m) \ Knowing(a, m) :
+                                   a[k].of.kind # "founded" /\ k \notin Senders(a, w.disk[n].h)
     [] OTHER -> FALSE
 
 IsAhead(answer, h, log) == answer.kind \in {"cluster", "due"} /\ answer.h = h /\ ~(answer.log \subseteq log)
@@ -189,13 +210,21 @@ RescuedSees(w, m, a, sign) ==
 -----------------------------------------------------------------------------
 \* What a member does.  `harm` records that it has given up a write without an order that names the cluster.
 
-Mode(w, m, mode) == [w EXCEPT !.mode[m] = mode]
-SetMode(w, members, mode) == [w EXCEPT !.mode = Each(LAMBDA m : IF m \in members THEN mode ELSE w.mode[m])]
+SetMode(w, members, mode) ==
+  [w EXCEPT !.mode = Each(LAMBDA m : IF m \in members THEN mode ELSE w.mode[m]),
+            !.witnesses = Each(LAMBDA m : IF m \in members THEN {} ELSE w.witnesses[m])]
+Mode(w, m, mode) == SetMode(w, {m}, mode)
+Lose(w, m, mode, witnesses) == [w EXCEPT !.mode[m] = mode, !.witnesses[m] = witnesses]
+\* With auto, a member that learns of its removal waits until it is added again.
+Remove(w, members) == SetMode(SetMode(w, members, "ended"), {m \in members : StateOf(w, m) = "AUTO"}, "removed")
 Harm(w, isHarm) == [w EXCEPT !.harm = @ \/ isHarm]
-Run(w, m) == [w EXCEPT !.mode[m] = "runs", !.disk[m].flagged = @ /\ m \in w.forced]
+Run(w, m) == [Mode(w, m, "runs") EXCEPT !.disk[m].flagged = @ /\ m \in w.forced]
 Begin(w, m, history) ==
   [w EXCEPT !.history = Append(@, history), !.disk[m] = DiskOf(Len(w.history) + 1, history.log)]
 Drop(w, m) == Harm([w EXCEPT !.disk[m] = Empty, !.mode[m] = "waits"], w.disk[m].log # {})
+Newest(a, members) == CHOOSE h \in {a[n].h : n \in members} : \A n \in members : a[n].h <= h
+Join(w, m, h, note) ==
+  Harm(Run([w EXCEPT !.disk[m] = [DiskOf(h, {}) EXCEPT !.note = note]], m), ~(w.disk[m].log \subseteq w.history[h].log))
 
 Found(w, m) ==
   LET listed == ListOf(w, m)
@@ -208,18 +237,30 @@ Found(w, m) ==
                      ELSE [begun.disk[n] EXCEPT !.promised = Len(begun.history)])]
   IN Harm(Run(recorded, m), ~isRescue /\ (HasBackup \/ (isAuto /\ LogOf(w, listed) # {})))
 
+\* A founder writes the first entries from its flags.  Any other member has to receive them, and keeps its ids.
 ActEmpty(w, m, a) ==
-  LET action == Decide("EMPTY", StateOf(w, m), LAMBDA sign : EmptySees(w, m, a, sign))[2]
-      best == IF Adding(a, m) # {} THEN Adding(a, m) ELSE Awaiting(w, m, a)
-      newest(ids) == CHOOSE h \in ids : \A other \in ids : other <= h
-      \* The leader gives out a generation only with a majority of the others.
-      healers == {h \in {a[n].h : n \in Witnesses(w, m, a)} : HasQuorum(w, h) /\ m \in w.history[h].voters}
-      join(h) == Run([w EXCEPT !.disk[m] = DiskOf(h, {})], m)
+  LET action == Decide(StakeOf(w, m), StateOf(w, m), LAMBDA sign : EmptySees(w, m, a, sign))[2]
+      h == Newest(a, IF Adding(a, m) # {} THEN Adding(a, m) ELSE Awaiting(w, m, a))
+      isFounder == /\ Adding(a, m) = {} /\ w.history[h].kind = "founded"
+                   /\ StateOf(w, m) = "NEW" \/ w.disk[m].promised = h
   IN CASE action = "FOUND" -> Found(w, m)
-       [] action = "JOIN" -> join(newest({a[n].h : n \in best}))
-       [] action = "HEAL" -> IF healers = {} THEN Mode(w, m, "lost") ELSE join(newest(healers))
+       [] action = "JOIN" -> IF IsJoined(w, m) THEN Run(w, m) ELSE Join(w, m, h, IF isFounder THEN "" ELSE "joined")
+       [] action = "HEAL" -> Lose(w, m, "lost", Witnesses(w, m, a))
        [] action = "EXIT" -> Mode(w, m, "ended")
        [] OTHER -> Mode(w, m, "waits")
+
+\* The leader gives out a generation only with a majority of the others.
+ActLost(w, m, a) ==
+  LET action == Decide(IF w.mode[m] = "paused" THEN "PAUSED" ELSE "LOST", StateOf(w, m),
+                       LAMBDA sign : LossSees(w, m, a, sign))[2]
+      healers == {n \in Listing(a, m) : /\ Senders(a, a[n].h) \cap Knowing(a, m) # {} /\ IsSource(w, m, a[n])
+                                        /\ HasQuorum(w, a[n].h) /\ m \in w.history[a[n].h].voters}
+  IN IF action = "REOPEN" THEN Mode(w, m, "starts") ELSE IF healers = {} THEN w ELSE Join(w, m, Newest(a, healers), "")
+
+ActRemoved(w, m, a) ==
+  LET adding == Adding(a, m) \cap Senders(a, w.disk[m].h)
+      action == Decide("REMOVED", "AUTO", LAMBDA sign : adding # {})[2]
+  IN IF action = "JOIN" THEN Join(w, m, Newest(a, adding), "joined") ELSE w
 
 ActLone(w, m, a) ==
   LET action == Decide(StakeOf(w, m), StateOf(w, m), LAMBDA sign : LoneSees(w, m, a, sign))[2]
@@ -229,7 +270,7 @@ ActLone(w, m, a) ==
        [] action = "STOP" -> [w EXCEPT !.mode[m] = "waits", !.disk[m].note = "rival"]
        [] action = "YIELD" -> [w EXCEPT !.mode[m] = "waits", !.disk[m].note = "doubted"]
        [] action = "DISMISS" ->
-            Harm(Run(SetMode(w, former, "ended"), m),
+            Harm(Run(Remove(w, former), m),
                  ~w.history[w.disk[m].h].isOrder /\ ~(LogOf(w, former) \subseteq w.disk[m].log))
        [] OTHER -> Mode(w, m, "waits")
 
@@ -272,23 +313,27 @@ Meet(w, m) ==
                     ELSE IF w.history[d.h].kind # "founded" THEN "PRE_RESTORE"
                     ELSE IF m \in w.disk[n].met THEN "STRANGER"
                     ELSE IF w.history[w.disk[n].h].kind # "founded" THEN "PEER_RESTORED" ELSE "MATCHING"
-      \* Founders with the same flags write the same first entries, so an UNMET one may as well join the other.
-      givesWay(n) == LET action == Admit(StakeOf(w, m), contact(n))
-                     IN \/ action \in {"HEAL", "SET_ASIDE"}
-                        \/ action = "PAUSE" /\ HasQuorum(w, w.disk[n].h)
-                        \/ action = "SERVE" /\ StakeOf(w, m) = "UNMET"
-  IN IF m \notin Voters(w, m) THEN Mode(w, m, "ended")
-     ELSE IF \E n \in peers : givesWay(n) THEN Drop(w, m) ELSE w
+      stake == IF IsJoined(w, m) THEN (IF d.met = {} THEN "UNMET" ELSE "UNWRITTEN") ELSE StakeOf(w, m)
+      Causing(action) == {n \in peers : Admit(stake, contact(n)) = action}
+  IN IF ~IsMember(w, m) THEN Remove(w, {m})
+     ELSE IF Causing("HEAL") # {} THEN Lose(w, m, "lost", Causing("HEAL"))
+     ELSE IF Causing("PAUSE") # {} THEN Lose(w, m, "paused", Causing("PAUSE"))
+     \* Founders with the same flags write the same first entries, so an UNMET one may as well join the other.
+     ELSE IF Causing("SET_ASIDE") # {} \/ (stake = "UNMET" /\ Causing("SERVE") # {}) THEN Drop(w, m) ELSE w
 
 \* A start, or the end of another survey.  New flags count only from the next start on.
+\* A member that joins may stop again before it has received anything.
 Act(w, m) ==
   LET a == Answers(w, m)
-      next == IF w.disk[m].h = 0 THEN ActEmpty(w, m, a)
+      next == IF w.mode[m] \in {"lost", "paused"} THEN ActLost(w, m, a)
+              ELSE IF w.mode[m] = "removed" THEN ActRemoved(w, m, a)
+              ELSE IF w.disk[m].h = 0 \/ (IsJoined(w, m) /\ ~Runs(w, m)) THEN ActEmpty(w, m, a)
               ELSE IF IsDue(w, m) /\ w.mode[m] # "runs" THEN ActRescued(w, m, a)
-              ELSE IF m \in w.forced /\ w.mode[m] \in {"off", "starts"} /\ m \in Voters(w, m) THEN ActForced(w, m, a)
+              ELSE IF m \in w.forced /\ w.mode[m] \in {"off", "starts"} /\ IsMember(w, m) THEN ActForced(w, m, a)
               ELSE IF IsLone(w, m) THEN ActLone(w, m, a)
               ELSE IF Runs(w, m) THEN Meet(w, m) ELSE Run(w, m)
-  IN Replicate([next EXCEPT !.delayed = IF @ # <<>> /\ @[1] = m THEN <<>> ELSE @])
+      fresh == [next EXCEPT !.delayed = IF @ # <<>> /\ @[1] = m THEN <<>> ELSE @]
+  IN IF IsJoined(next, m) /\ ~Runs(w, m) THEN fresh ELSE Replicate(fresh)
 
 -----------------------------------------------------------------------------
 \* What operators and clients do
@@ -297,6 +342,10 @@ Restore(w, members, voters, log) ==
   [w EXCEPT !.history = Append(@, History("restored", voters, log)),
             !.disk = Each(LAMBDA m : IF m \in members THEN DiskOf(Len(w.history) + 1, log) ELSE w.disk[m])]
 
+\* The flags of the members in `alone` list nobody else, as those of kubeadm's first node.
+RestoreWithoutUrls(w, m, alone) ==
+  [Restore(w, {m}, {m}, {1}) EXCEPT !.history[Len(w.history) + 1].hasUrls = FALSE, !.alone = @ \cup alone]
+
 Rescue(w, survivor, listed) ==
   [w EXCEPT !.rescue = [survivor |-> {survivor}, listed |-> listed, after |-> Len(w.history)], !.forced = @ \ listed]
 
@@ -304,6 +353,9 @@ Rescue(w, survivor, listed) ==
 Add(w, h, m) ==
   [w EXCEPT !.history[h].voters = @ \cup {m}, !.history[h].added = @ \cup {m},
             !.disk = Each(LAMBDA n : IF w.disk[n].h = h THEN [w.disk[n] EXCEPT !.met = @ \ {m}] ELSE w.disk[n])]
+
+RemoveId(w, h, m) ==
+  [w EXCEPT !.history[h].voters = @ \ {m}, !.disk[m].note = IF w.disk[m].h = h /\ @ # "joined" THEN "removed" ELSE @]
 
 Write(w, h, write) ==
   [w EXCEPT !.history[h].log = @ \cup {write},
@@ -323,7 +375,7 @@ Init ==
                 disk |-> [m \in Member |-> [DiskOf(1, {1}) EXCEPT !.met = Member \ {m}, !.flagged = m \in forced]],
                 history |-> <<[History("founded", Member, {1}) EXCEPT !.founders = founders]>>,
                 forced |-> forced, rescue |-> NoRescue, backup |-> [h |-> 1, log |-> {1}], isBackupUp |-> TRUE,
-                delayed |-> <<>>, harm |-> FALSE]
+                witnesses |-> [m \in Member |-> {}], alone |-> {}, delayed |-> <<>>, harm |-> FALSE]
   /\ used = [wipes |-> 0, writes |-> 0, changes |-> 0, restores |-> 0, rescues |-> 0, forces |-> 0, delays |-> 0]
 
 Step(next) == world' = next /\ Len(world'.history) <= MaxHistories
@@ -339,6 +391,7 @@ Next ==
           /\ \/ MayLoseDisk(world, m) /\ Counted("wipes", MaxWipes, [world EXCEPT !.disk[m] = Empty])
              \/ Counted("forces", MaxForces, [world EXCEPT !.forced = @ \cup {m}])
              \/ m \in world.forced /\ Free([world EXCEPT !.forced = @ \ {m}])
+             \/ \E alone \in {{}, {m}} : Counted("restores", MaxRestores, RestoreWithoutUrls(world, m, alone))
              \/ \E voters \in {{m}, Member} : Counted("restores", MaxRestores, Restore(world, {m}, voters, {1}))
        \/ \E listed \in {{m}, Member} : Counted("rescues", MaxRescues, Rescue(world, m, listed))
        \/ /\ world.delayed = <<>> /\ (world.disk[m].h = 0 \/ m \in world.forced \/ IsDue(world, m) \/ IsLone(world, m))
@@ -346,12 +399,13 @@ Next ==
                Counted("delays", MaxDelays, [world EXCEPT !.delayed = <<m, n, Answers(world, m)[n]>>])
   \/ IsOff(Member) /\ Counted("restores", MaxRestores, Restore(world, Member, Member, {1}))
   \/ \E h \in DOMAIN world.history :
-       /\ HasQuorum(world, h)
+       /\ HasQuorum(world, h) /\ \A m \in Running(world, h) : ~IsJoined(world, m)
        /\ \/ Counted("writes", MaxWrites, Write(world, h, used.writes + 2))
           \/ \E m \in Member :
-               \/ world.disk[m] = Empty /\ Counted("changes", MaxChanges, Add(world, h, m))
+               \/ /\ world.disk[m] = Empty \/ (world.mode[m] = "removed" /\ m \notin world.history[h].voters)
+                  /\ Counted("changes", MaxChanges, Add(world, h, m))
                \/ /\ IsOff({m}) /\ m \in world.history[h].voters
-                  /\ Counted("changes", MaxChanges, [world EXCEPT !.history[h].voters = @ \ {m}])
+                  /\ Counted("changes", MaxChanges, RemoveId(world, h, m))
   \/ HasBackup /\ Free([world EXCEPT !.isBackupUp = ~@])
 
 Spec == Init /\ [][Next]_<<world, used>>
@@ -370,12 +424,14 @@ Restless(w) == {m \in Member : w.mode[m] \notin {"off", "ended"} /\ Act(w, m) # 
 IsSettled == world.delayed = <<>> /\ (\A m \in Member : world.mode[m] # "off") /\ Restless(world) = {}
 
 \* Once the members can talk, no member serves beside another store that has it as a member too.
+\* Members that were each restored without URLs, and of which one lists the other, do not even serve for a moment.
 OneStore ==
-  \/ ~\E m, n \in Member :
-        /\ Serves(world, m) /\ Serves(world, n) /\ world.disk[m].h # world.disk[n].h
-        /\ \/ m \in Voters(world, n) /\ (m \in world.disk[n].met \/ n \in ListOf(world, m))
-           \/ IsLone(world, m) /\ IsLone(world, n) /\ m \in ListOf(world, n)
-  \/ ~IsSettled
+  \A m, n \in Member :
+    Serves(world, m) /\ Serves(world, n) /\ world.disk[m].h # world.disk[n].h =>
+      /\ \/ m \in Voters(world, n) /\ (m \in world.disk[n].met \/ n \in ListOf(world, m))
+         \/ IsLone(world, m) /\ IsLone(world, n) /\ m \in ListOf(world, n)
+         => ~IsSettled
+      /\ m \in ListOf(world, n) => world.history[world.disk[m].h].hasUrls \/ world.history[world.disk[n].h].hasUrls
 
 RECURSIVE Settle(_, _)
 Settle(w, stepCount) ==
@@ -389,22 +445,29 @@ Unflagged(w) == [w EXCEPT !.forced = {}, !.rescue = NoRescue, !.isBackupUp = TRU
 KeepData(w, m) ==
   LET d == w.disk[m]
       peers == {n \in Member : w.disk[n].h = d.h}
-      newest == CHOOSE n \in peers : w.disk[n].log = LogOf(w, peers)
+      newest == CHOOSE n \in peers : w.disk[n].log = LogOf(w, peers) /\ ~IsJoined(w, n)
+      withoutJoined == [w EXCEPT !.disk = Each(LAMBDA n : IF n \in peers /\ IsJoined(w, n) THEN Empty ELSE w.disk[n])]
   IN IF StakeOf(w, m) = "STOPPED" /\ ~IsDue(w, m) THEN [Only(w, {m}) EXCEPT !.forced = {m}]
-     ELSE IF IsLone(w, m) /\ ~IsDue(w, m) THEN SetMode(w, Member \ {m}, "off")
+     ELSE IF IsLone(w, m) /\ ~IsDue(w, m)
+          THEN [SetMode(w, Member \ {m}, "off") EXCEPT !.alone = IF w.history[d.h].hasUrls THEN @ ELSE @ \cup {m}]
      ELSE IF \E n \in peers : Serves(w, n)
-          THEN IF m \in Voters(w, m) THEN Mode(Unflagged(w), m, "starts")
+          THEN IF IsMember(w, m) THEN Mode(Unflagged(w), m, "starts")
                ELSE Mode(Add([Unflagged(w) EXCEPT !.disk[m] = Empty], d.h, m), m, "starts")
      ELSE IF IsBackupAhead(Unflagged(w), newest) THEN Only(Restore(Unflagged(w), peers, peers, w.backup.log), peers)
-     ELSE Only(Rescue(Unflagged(w), newest, peers), peers)
+     ELSE Only(Rescue(Unflagged(withoutJoined), newest, peers), peers)
 
 \* An empty member is added to the store that serves.  If there is none, the data that is left comes first.
+\* One that has joined, and has exited because its cluster was off, is only started again.
 WayOut(w, m) ==
   LET serving == {n \in Member : Serves(w, n)}
-      withData == {n \in Member : w.disk[n].h # 0}
+      withData == {n \in Member : w.disk[n].h # 0 /\ ~IsJoined(w, n)}
       kept == UNION {w.disk[n].kept : n \in Member}
-  IN IF m \in withData THEN KeepData(w, m)
-     ELSE IF serving # {} THEN Mode(Add(Unflagged(w), w.disk[CHOOSE n \in serving : TRUE].h, m), m, "starts")
+      early == {n \in Member : IsJoined(w, n) /\ w.mode[n] = "ended" /\ IsMember(w, n) /\ Running(w, w.disk[n].h) # {}}
+  IN IF early # {} THEN SetMode(w, early, "starts")
+     ELSE IF m \in withData THEN KeepData(w, m)
+     ELSE IF serving # {}
+          THEN Mode(Add([Unflagged(w) EXCEPT !.disk[m] = IF IsJoined(w, m) THEN Empty ELSE @],
+                        w.disk[CHOOSE n \in serving : TRUE].h, m), m, "starts")
      ELSE IF withData # {} THEN KeepData(w, CHOOSE n \in withData : TRUE)
      ELSE Only(Restore(Unflagged(w), Member, Member, kept \cup w.backup.log), Member)
 
@@ -413,7 +476,7 @@ Escapes(w, m, writes, stepCount) ==
   IF Serves(w, m) THEN writes \subseteq w.disk[m].log /\ ~w.harm
   ELSE stepCount > 0 /\ Escapes(Settle(WayOut(w, m), 20), m, writes, stepCount - 1)
 
-\* From each wait, at most three steps of the manual lead to service, with all writes that the member's cluster has left.
+\* From each wait, at most three steps of the manual lead to service, with all writes that its cluster has left.
 NoDeadEnd ==
   IsSettled => \A m \in Member :
     LET h == world.disk[m].h
