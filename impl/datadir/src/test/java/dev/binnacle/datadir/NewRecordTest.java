@@ -136,8 +136,8 @@ class NewRecordTest {
         writeDatabase(members(haveStarted), hasContents);
         writeLog(1, beginsAfterEntry);
         if (isLabelled) {
-            files.writeLabel(Part.LOG, new Label(9, 0).encode());
-            files.writeLabel(Part.DATABASE, new Label(9, 0).encode());
+            files.file(Part.LOG).write(new Label(9, 0).encode());
+            files.file(Part.DATABASE).write(new Label(9, 0).encode());
         }
 
         DataDirRecord record = open();
@@ -161,8 +161,8 @@ class NewRecordTest {
     void restored_files_that_lose_their_record_after_a_start_keep_their_history_and_may_heal() throws Exception {
         writeDatabase(members(false), true);
         writeLog(1, true);
-        files.writeLabel(Part.LOG, new Label(9, 11).encode());
-        files.writeLabel(Part.DATABASE, new Label(9, 11).encode());
+        files.file(Part.LOG).write(new Label(9, 11).encode());
+        files.file(Part.DATABASE).write(new Label(9, 11).encode());
 
         DataDirRecord record = open();
 
@@ -187,7 +187,7 @@ class NewRecordTest {
     @ValueSource(booleans = {true, false})
     void a_restored_database_that_is_alone_after_a_start_has_lost_its_log(boolean hasContents) throws Exception {
         writeDatabase(members(false), hasContents);
-        files.writeLabel(Part.DATABASE, new Label(9, 11).encode());
+        files.file(Part.DATABASE).write(new Label(9, 11).encode());
 
         assertThatThrownBy(() -> opener(false).open())
                 .isInstanceOf(DataLostException.class)
@@ -197,7 +197,7 @@ class NewRecordTest {
     @Test
     void a_restored_database_that_loses_its_record_before_any_start_still_counts_as_restored() throws Exception {
         writeDatabase(members(false), true);
-        files.writeLabel(Part.DATABASE, new Label(9, 0).encode());
+        files.file(Part.DATABASE).write(new Label(9, 0).encode());
 
         assertThat(createLog(false).origin()).isEqualTo(Origin.RESTORED);
     }
@@ -216,8 +216,9 @@ class NewRecordTest {
 
     @Test
     void a_restored_data_dir_without_its_database_does_not_start() throws Exception {
-        files.writeRecord(
-                DataDirRecord.create(random, 0, Origin.RESTORED, List.of()).encode());
+        files.file(Part.RECORD)
+                .write(DataDirRecord.create(random, 0, Origin.RESTORED, List.of())
+                        .encode());
 
         assertThatThrownBy(this::open)
                 .isInstanceOf(StartException.class)

@@ -21,6 +21,7 @@ import dev.binnacle.replication.storage.DataDirRecord.Stage;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.MemberFiles;
+import dev.binnacle.replication.storage.MemberFiles.Part;
 import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.replication.storage.StorageOpener;
 import dev.binnacle.statemachine.file.DirectoryTree;
@@ -141,7 +142,7 @@ class StorageOpenerTest {
         StorageOpener<DurableBackend> opener = openerOf(config);
         var record = new DataDirRecord(
                 5, generation, Origin.EMPTY, 0, Stage.REPLACING, 0, new TreeMap<>(), List.of(), Map.of());
-        new StoreFiles(config).writeRecord(record.encode());
+        new StoreFiles(config).file(Part.RECORD).write(record.encode());
 
         assertThatThrownBy(opener::open)
                 .isInstanceOfSatisfying(
@@ -169,7 +170,7 @@ class StorageOpenerTest {
         openerOf(config).create(InitialState.ofNewCluster(config.replica())).close();
         var files = new StoreFiles(config);
         files.setAside(true);
-        files.writeLabel(MemberFiles.Part.LOG, new byte[1]);
+        files.file(MemberFiles.Part.LOG).write(new byte[1]);
 
         files.deleteSetAside();
 

@@ -14,16 +14,20 @@ import dev.binnacle.datadir.migration.EtcdReturn;
 import dev.binnacle.datadir.restore.InitialRestore;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.MemberFiles;
+import dev.binnacle.replication.storage.MemberFiles.Part;
+import dev.binnacle.replication.storage.SmallFile;
 import dev.binnacle.replication.storage.StorageOpener;
 import dev.binnacle.replication.system.SystemClock;
 import dev.binnacle.statemachine.file.Mounts;
 import dev.binnacle.wal.log.WriteAheadLog;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -52,7 +56,7 @@ class SyncsTest {
         Files.createDirectory(directory.resolve("member"));
 
         List<String> syncs = syncsOf(() -> {
-            new StoreFiles(config()).writeRecord(new byte[1]);
+            new StoreFiles(config()).file(Part.RECORD).write(new byte[1]);
             EtcdGuard.install(DataDir.at(directory));
         });
 
@@ -193,9 +197,30 @@ class SyncsTest {
     private static <T> T noting(Class<T> type, T target, List<String> calls) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("file")) {
+                        return noting(
+                                (SmallFile) method.invoke(target, arguments),
+                                arguments[0] == Part.RECORD ? "writeRecord" : "writeLabel",
+                                calls);
+                    }
                     calls.add(method.getName());
                     Object result = method.invoke(target, arguments);
                     return result instanceof WriteAheadLog log ? noting(WriteAheadLog.class, log, calls) : result;
                 }));
+    }
+
+    private static SmallFile noting(SmallFile file, String write, List<String> calls) {
+        return new SmallFile() {
+            @Override
+            public Optional<byte[]> read() throws IOException {
+                return file.read();
+            }
+
+            @Override
+            public void write(byte[] bytes) throws IOException {
+                calls.add(write);
+                file.write(bytes);
+            }
+        };
     }
 }

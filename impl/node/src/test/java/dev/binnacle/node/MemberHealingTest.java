@@ -18,6 +18,7 @@ import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.peer.PeerRpcCodec.NewGeneration;
 import dev.binnacle.replication.storage.ClusterIds;
+import dev.binnacle.replication.storage.MemberFiles.Part;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.wal.format.WalIdentity;
@@ -114,7 +115,7 @@ class MemberHealingTest {
         member.clock.settle();
 
         assertThat(forced.waitingPorts.getLast().hindrance.get()).contains("runs with a majority");
-        assertThat(new String(member.files.readRecord().orElseThrow(), StandardCharsets.UTF_8))
+        assertThat(new String(member.files.file(Part.RECORD).read().orElseThrow(), StandardCharsets.UTF_8))
                 .contains("force-flag yes", "doubted yes");
         for (int round = 0; round < 4; round++) {
             forced.peerClient.takeRequests().forEach(SentRequest::lose);

@@ -23,6 +23,7 @@ import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.rules.Rescue;
 import dev.binnacle.replication.storage.DataLostException;
+import dev.binnacle.replication.storage.MemberFiles.Part;
 import dev.binnacle.replication.storage.StorageOpener;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.statemachine.storage.BackendException;
@@ -247,13 +248,13 @@ class MemberTest {
     void a_member_that_has_forced_a_new_cluster_opens_its_files_again_without_forcing() throws Exception {
         StartedMember member = StartedMember.alone().restartIn(new FakeEnvironment("force-new-cluster=true"));
         member.clock.advanceMs(1_000);
-        byte[] record = member.files.readRecord().orElseThrow();
+        byte[] record = member.files.file(Part.RECORD).read().orElseThrow();
 
         member.files.database().breakDown(new ReopeningNeededException("there is room again", null));
         member.clock.advanceMs(1_000);
 
         assertThat(member.environment.clientPorts).hasSize(2);
-        assertThat(member.files.readRecord().orElseThrow()).isEqualTo(record);
+        assertThat(member.files.file(Part.RECORD).read().orElseThrow()).isEqualTo(record);
     }
 
     @Test

@@ -286,7 +286,7 @@ public final class Member<D extends DurableState> {
                     serveWithFiles(verdict);
                     return;
                 }
-                run.dismiss(verdict.dismissedIds());
+                run.gate.dismiss(verdict.dismissedIds());
                 FirstStep next = onServe;
                 onServe = () -> {};
                 next.run();
@@ -364,7 +364,7 @@ public final class Member<D extends DurableState> {
             if (lone == null) {
                 data.setAsideForRescue();
                 leaveFor(this::open);
-            } else if (lone.hasWrites()) {
+            } else if (lone.admission.hasWrites()) {
                 openAgain();
             } else {
                 startEmpty(verdict.explanation());

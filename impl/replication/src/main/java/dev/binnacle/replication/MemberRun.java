@@ -21,6 +21,7 @@ import dev.binnacle.replication.serving.Own;
 import dev.binnacle.replication.serving.Situation;
 import dev.binnacle.replication.snapshot.SnapshotWorker;
 import dev.binnacle.replication.storage.DataDirRecord.Note;
+import dev.binnacle.replication.storage.MemberFiles.Part;
 import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.members.MemberTable;
@@ -51,8 +52,8 @@ final class MemberRun {
     private final ReplicaContext<?> context;
     private final long lastWriteIndex; // of a client, in the log at the start
 
-    private final PeerAdmission admission;
-    private final PeerGate gate;
+    final PeerAdmission admission;
+    final PeerGate gate;
     private final PeriodicLogCheck logCheck;
     private final SnapshotWorker snapshots;
     private final Leadership leadership;
@@ -82,7 +83,7 @@ final class MemberRun {
         Worker fileWorker = newWorker("snapshot");
         this.admission = new PeerAdmission(
                 storage.dataDir(),
-                environment.files()::writeRecord,
+                environment.files().file(Part.RECORD)::write,
                 config.peerUrls().get(0),
                 this::members,
                 ClientWrites.of(storage, instance.machine()),
@@ -112,9 +113,7 @@ final class MemberRun {
         this.consensusAgent = new ConsensusAgent(context, parts.core, parts.pendingProposals, snapshots);
     }
 
-    /**
-     * Takes over {@code storage}, and closes it if this fails. The next steps are {@link #connect} and {@link #start}.
-     */
+    /** Takes over {@code storage}, and closes it on a failure. Then come {@link #connect} and {@link #start}. */
     static <D extends DurableState> MemberRun assemble(
             ReplicaConfig config,
             ReplicaEnvironment<D> environment,
@@ -158,9 +157,8 @@ final class MemberRun {
     @Nullable
     Supplier<Situation> asLoneMember(Own own, MemberStorage<?> opened, Callers callers) {
         MemberTable table = opened.tableAfterLog();
-        if (table.members().size() != 1
-                || table.find(context.memberId()) == null
-                || !opened.dataDir().peers().isEmpty()) {
+        boolean isOnlyMember = table.members().size() == 1 && table.find(context.memberId()) != null;
+        if (!isOnlyMember || !opened.dataDir().peers().isEmpty()) {
             return null;
         }
         ApplyAgent<?> applier = context.applier();
@@ -176,18 +174,14 @@ final class MemberRun {
             return hasGrown || !admission.record().peers().isEmpty()
                     ? Situation.of(own, Stake.SHARED)
                     : Situation.alone(
-                            own, gate.position(), table, hasWrites(), wasUnused && !applier.hasNewClientWrite());
+                            own,
+                            gate.position(),
+                            table,
+                            admission.hasWrites(),
+                            wasUnused && !applier.hasNewClientWrite());
         };
         gate.reportCallers(callers, () -> situation.get().stake() != Stake.ORDERED);
         return situation;
-    }
-
-    boolean hasWrites() {
-        return admission.hasWrites();
-    }
-
-    void dismiss(List<Long> memberIds) {
-        gate.dismiss(memberIds);
     }
 
     CompletionStage<?> prepare() {
@@ -281,7 +275,6 @@ final class MemberRun {
         }
         return stopped.thenRun(() -> {
                     parts.pendingProposals.failAll(RequestFailure.STOPPED);
-
                     if (diskAgents.isEmpty()) {
                         storage.close();
                     }

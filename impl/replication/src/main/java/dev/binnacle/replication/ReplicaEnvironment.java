@@ -26,7 +26,7 @@ public interface ReplicaEnvironment<D extends DurableState> {
 
     /** The only file beside log and database that the agents use. */
     default SmallFile lineageFile() {
-        return files().lineageFile();
+        return files().file(MemberFiles.Part.LINEAGE);
     }
 
     /** Thread-safe. Differs between the starts of a member. */

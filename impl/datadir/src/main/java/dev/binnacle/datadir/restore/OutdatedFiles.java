@@ -58,12 +58,9 @@ record OutdatedFiles(MemberConfig config, Rescue order) implements SnapshotResto
                 moveLog(aside.wal());
             }
             moveMember(aside);
-            LOG.warn(
-                    "the former files of this member are kept in {} and {}; delete them when the restored cluster serves."
-                            + " By then, the first folder has moved into {}",
-                    aside.root(),
-                    aside.wal(),
-                    inUse().member());
+            String advice = "delete them when the restored cluster serves. By then, the first folder has moved into "
+                    + inUse().member();
+            LOG.warn("the former files of this member are kept in {} and {}; {}", aside.root(), aside.wal(), advice);
         }
         DurableFiles.DISK.forceDirectory(aside.root());
         DurableFiles.DISK.forceDirectory(inUse().root());
@@ -133,10 +130,8 @@ record OutdatedFiles(MemberConfig config, Rescue order) implements SnapshotResto
     private DataDir asideIn(String folder) {
         DataDir dataDir = inUse();
         Path root = dataDir.root().resolve(folder);
-        return new DataDir(
-                root,
-                dataDir.wal().startsWith(dataDir.member())
-                        ? root.resolve(dataDir.root().relativize(dataDir.wal()))
-                        : dataDir.wal().resolve(folder));
+        boolean isLogInside = dataDir.wal().startsWith(dataDir.member());
+        Path inside = root.resolve(dataDir.root().relativize(dataDir.wal()));
+        return new DataDir(root, isLogInside ? inside : dataDir.wal().resolve(folder));
     }
 }

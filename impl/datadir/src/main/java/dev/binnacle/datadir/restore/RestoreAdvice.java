@@ -8,6 +8,7 @@ import dev.binnacle.backup.read.StateFinder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Tells an operator which state of a backup to restore. The newest one may be of another cluster that had the same
@@ -49,14 +50,9 @@ record RestoreAdvice(Catalog catalog, long clusterId, long nowMs) {
      * flags has the same id, and only the times of the two can give it away.
      */
     private boolean areOfOneCluster(List<TimelineFolder> timelines) throws IOException {
-        if (timelines.stream()
-                        .map(folder -> folder.timeline().clusterId())
-                        .distinct()
-                        .count()
-                > 1) {
-            return false;
-        }
-        return timelines.size() < 2 || StateFinder.haveClearOrder(catalog, timelines, nowMs);
+        Stream<Long> ids = timelines.stream().map(folder -> folder.timeline().clusterId());
+        return timelines.size() < 2
+                || (ids.distinct().count() == 1 && StateFinder.haveClearOrder(catalog, timelines, nowMs));
     }
 
     private String choices(List<TimelineFolder> timelines) {

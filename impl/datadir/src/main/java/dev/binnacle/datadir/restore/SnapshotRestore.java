@@ -121,18 +121,16 @@ public final class SnapshotRestore {
     /** Makes an empty database that of a restored member. The caller flushes it. */
     public static Copied fill(Contents contents, StorageBackend backend, List<ClusterMember> members, RevisionBump bump)
             throws IOException {
-        Copied copied =
-                bump.followsClock() ? copyProvisionally(contents, backend, bump) : copy(contents, backend, bump);
+        Copied copied = contents.copyTo(backend);
+        if (bump.followsClock()) {
+            RestoredRevision.markProvisional(backend);
+            copied = compactAt(RestoredRevision.provisional(copied.revision, bump.revisionCount), copied, backend);
+        } else {
+            copied = raise(copied, backend, bump);
+        }
         long index = Math.max(copied.appliedIndex, members.size() + 1L);
         KeySpace.bootstrapRestored(backend, members, index, Math.max(copied.appliedTerm, 1));
         return copied;
-    }
-
-    private static Copied copyProvisionally(Contents contents, StorageBackend backend, RevisionBump bump)
-            throws IOException {
-        Copied copied = contents.copyTo(backend);
-        RestoredRevision.markProvisional(backend);
-        return compactAt(RestoredRevision.provisional(copied.revision, bump.revisionCount), copied, backend);
     }
 
     /**

@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import dev.binnacle.backend.DurableBackend;
 import dev.binnacle.replication.fake.FakeLog;
-import dev.binnacle.replication.fake.MemoryFile;
 import dev.binnacle.replication.storage.DiskSpace;
 import dev.binnacle.replication.storage.MemberFiles;
+import dev.binnacle.replication.storage.MemberFiles.Part;
 import dev.binnacle.replication.storage.SmallFile;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.storage.MemoryBackend;
@@ -33,8 +33,8 @@ public final class FakeFiles implements MemberFiles<DurableBackend> {
     public int prepareCount;
     public int setAsideCount;
 
-    private final Map<Part, byte[]> labels = new HashMap<>();
-    private byte @Nullable [] record;
+    private final Map<Part, byte[]> smallFiles = new HashMap<>();
+
     private @Nullable FakeLog log;
     private @Nullable FakeDatabase database;
 
@@ -50,9 +50,9 @@ public final class FakeFiles implements MemberFiles<DurableBackend> {
 
     /** Has the files of {@code other} from now on, as if its volume was mounted here. */
     public void mount(FakeFiles other) {
-        labels.clear();
-        labels.putAll(other.labels);
-        record = other.record;
+        smallFiles.clear();
+        smallFiles.putAll(other.smallFiles);
+
         log = other.log;
         database = other.database;
     }
@@ -109,23 +109,18 @@ public final class FakeFiles implements MemberFiles<DurableBackend> {
     }
 
     @Override
-    public Optional<byte[]> readRecord() {
-        return Optional.ofNullable(record);
-    }
+    public SmallFile file(Part part) {
+        return new SmallFile() {
+            @Override
+            public Optional<byte[]> read() {
+                return Optional.ofNullable(smallFiles.get(part));
+            }
 
-    @Override
-    public void writeRecord(byte[] bytes) {
-        record = bytes;
-    }
-
-    @Override
-    public Optional<byte[]> readLabel(Part part) {
-        return Optional.ofNullable(labels.get(part));
-    }
-
-    @Override
-    public void writeLabel(Part part, byte[] bytes) {
-        labels.put(part, bytes);
+            @Override
+            public void write(byte[] bytes) {
+                smallFiles.put(part, bytes);
+            }
+        };
     }
 
     @Override
@@ -139,14 +134,9 @@ public final class FakeFiles implements MemberFiles<DurableBackend> {
     @Override
     public void setAside(boolean keepsFiles) {
         setAsideCount++;
-        labels.clear();
+        smallFiles.clear();
         log = null;
         database = null;
         databaseFailure = null;
-    }
-
-    @Override
-    public SmallFile lineageFile() {
-        return new MemoryFile();
     }
 }

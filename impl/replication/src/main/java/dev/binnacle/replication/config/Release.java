@@ -18,9 +18,6 @@ public record Release(String version, String commit) {
     private static final String UNKNOWN_TEXT = "unknown";
     private static final Pattern PLAIN_TEXT = Pattern.compile("[0-9A-Za-z._+~-]{1," + TEXT_LENGTH_MAX + "}");
 
-    /** A peer that does not name its release. */
-    public static final Release UNKNOWN = new Release(UNKNOWN_TEXT, UNKNOWN_TEXT);
-
     /** The release of this process. Its commit is unknown if it was built without git. */
     public static final Release CURRENT = read();
 

@@ -5,11 +5,11 @@ import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DiskSpace;
 import dev.binnacle.replication.storage.MemberFiles;
+import dev.binnacle.replication.storage.MemberFiles.Part;
 import dev.binnacle.replication.storage.SmallFile;
 import dev.binnacle.statemachine.file.DirectoryLock;
 import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.statemachine.file.DurableFiles;
-import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.statemachine.storage.DurableState;
 import dev.binnacle.statemachine.storage.LogPosition;
 import dev.binnacle.wal.chronicle.ChronicleLog;
@@ -85,37 +85,21 @@ public abstract class DiskFiles<D extends DurableState> implements MemberFiles<D
     }
 
     @Override
-    public Optional<byte[]> readRecord() throws IOException {
-        return read(dataDir.record());
-    }
-
-    @Override
-    public synchronized void writeRecord(byte[] bytes) throws IOException {
-        write(dataDir.record(), bytes);
-    }
-
-    @Override
-    public Optional<byte[]> readLabel(Part part) throws IOException {
-        return read(MemberPaths.label(directoryOf(part)));
-    }
-
-    @Override
-    public void writeLabel(Part part, byte[] bytes) throws IOException {
-        createPrivateDirectory(directoryOf(part));
-        write(MemberPaths.label(directoryOf(part)), bytes);
-    }
-
-    @Override
-    public SmallFile lineageFile() {
+    public SmallFile file(Part part) {
         return new SmallFile() {
             @Override
             public Optional<byte[]> read() throws IOException {
-                return DiskFiles.read(dataDir.lineage());
+                return DiskFiles.read(pathOf(part));
             }
 
             @Override
             public void write(byte[] bytes) throws IOException {
-                DiskFiles.write(dataDir.lineage(), bytes);
+                synchronized (DiskFiles.this) {
+                    if (part == Part.LOG || part == Part.DATABASE) {
+                        createPrivateDirectory(pathOf(part).toAbsolutePath().resolveSibling(""));
+                    }
+                    DiskFiles.write(pathOf(part), bytes);
+                }
             }
         };
     }
@@ -129,8 +113,13 @@ public abstract class DiskFiles<D extends DurableState> implements MemberFiles<D
         }
     }
 
-    private Path directoryOf(Part part) throws IOException {
-        return part == Part.LOG ? dataDir.log() : dataDir.database();
+    private Path pathOf(Part part) throws IOException {
+        return switch (part) {
+            case RECORD -> dataDir.record();
+            case LINEAGE -> dataDir.lineage();
+            case LOG -> MemberPaths.label(dataDir.log());
+            case DATABASE -> MemberPaths.label(dataDir.database());
+        };
     }
 
     private static Optional<byte[]> read(Path file) throws IOException {

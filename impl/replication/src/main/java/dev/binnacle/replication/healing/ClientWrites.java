@@ -33,20 +33,16 @@ public final class ClientWrites {
         long commitIndex = Math.max(
                 log.hardState().commitIndex(), storage.backend().applied().index());
         var own = new OwnLineage(new LineageFile(lineageFile, storage.dataDir().id()), log, commitIndex, new byte[0]);
-        long lastWriteIndex = Math.max(
-                lastIndexIn(log.entries(), machine),
-                machine.hasClientWrites() ? log.snapshot().index() : 0);
+        long compactedIndex = machine.hasClientWrites() ? log.snapshot().index() : 0;
+        long lastWriteIndex = Math.max(lastIndexIn(log.entries(), machine), compactedIndex);
         List<Long> voters =
                 MembershipCodec.membershipOf(storage.tableAfterLog().members()).voters();
+        int voterCount = voters.contains(storage.serverId()) ? voters.size() : 0;
         boolean wasLeader = log.hardState().votedFor() == storage.serverId()
-                && log.hardState().term() == own.current().newest().term();
-        return new LogPosition(
-                storage.identity().clusterId(),
-                storage.dataDir().restoreId(),
-                own.current(),
-                lastWriteIndex,
-                voters.contains(storage.serverId()) ? voters.size() : 0,
-                wasLeader);
+                && storage.term() == own.current().newest().term();
+        long clusterId = storage.identity().clusterId();
+        long restoreId = storage.dataDir().restoreId();
+        return new LogPosition(clusterId, restoreId, own.current(), lastWriteIndex, voterCount, wasLeader);
     }
 
     /** The index of the last entry that is a client's write; 0 if there is none. */

@@ -23,10 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * The leader's part of healing: it makes a member that has lost its data a learner, and promotes it when it has caught
- * up.
- */
+/** The leader makes a member that has lost its data a learner, and promotes it when it has caught up. */
 final class HealingLeader implements ApplyObserver {
     private static final Logger LOG = LoggerFactory.getLogger(HealingLeader.class);
     private static final Duration CHECK_INTERVAL = Duration.ofMillis(100);
@@ -59,9 +56,9 @@ final class HealingLeader implements ApplyObserver {
      */
     private void replaceDataDir(IdAndFlag request, ResponseCallback<NewGeneration> callback) {
         long memberId = request.id();
-        boolean isKnownToOther = request.flag();
+
         ClusterMember member = ClusterMember.find(admission.members(), memberId);
-        if (member == null || !(isKnownToOther || admission.knows(memberId))) {
+        if (member == null || !(request.flag() || admission.knows(memberId))) {
             callback.fail(RequestFailure.MEMBER_NOT_FOUND);
         } else if (!node.state().isLeader()) {
             admission.onLossOf(memberId);

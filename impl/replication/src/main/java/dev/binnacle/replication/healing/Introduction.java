@@ -60,23 +60,12 @@ record Introduction(
         byte[] url = peerUrl.length() <= URL_BYTES_MAX ? peerUrl.getBytes(StandardCharsets.US_ASCII) : new byte[0];
         byte[] version = release.version().getBytes(StandardCharsets.US_ASCII);
         byte[] commit = release.commit().getBytes(StandardCharsets.US_ASCII);
-        return ByteBuffer.allocate(FIXED_BYTES + url.length + version.length + commit.length + terms.length)
-                .putInt(own.generation())
-                .putLong(own.id())
-                .put((byte) (isNew ? 1 : 0))
-                .putInt(expected.generation())
-                .putLong(expected.id())
-                .put((byte) (hasReceiverStarted ? 1 : 0))
-                .putShort((short) url.length)
-                .put(url)
-                .putLong(restoreId)
-                .put((byte) version.length)
-                .put(version)
-                .put((byte) commit.length)
-                .put(commit)
-                .put(terms)
-                .put(LAST_BYTE)
-                .array();
+        var out = ByteBuffer.allocate(FIXED_BYTES + url.length + version.length + commit.length + terms.length);
+        out.putInt(own.generation()).putLong(own.id()).put((byte) (isNew ? 1 : 0));
+        out.putInt(expected.generation()).putLong(expected.id()).put((byte) (hasReceiverStarted ? 1 : 0));
+        out.putShort((short) url.length).put(url).putLong(restoreId);
+        out.put((byte) version.length).put(version).put((byte) commit.length).put(commit);
+        return out.put(terms).put(LAST_BYTE).array();
     }
 
     /** Returns nothing if the bytes are malformed. */

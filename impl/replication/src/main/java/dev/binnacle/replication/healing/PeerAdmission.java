@@ -86,14 +86,6 @@ public final class PeerAdmission {
                 .encode();
     }
 
-    /** Whether {@link #admits} may have to store this introduction. */
-    boolean isFirstContact(long peerId, byte[] bytes) {
-        return peerId != 0
-                && Introduction.decode(bytes)
-                        .filter(peer -> !hasMet(peerId, peer))
-                        .isPresent();
-    }
-
     /**
      * Whether both logs began in the same founding or restore, so that only a disk that went back can have parted them.
      * Each of two such logs may have given out generations that the other does not know.
@@ -122,7 +114,10 @@ public final class PeerAdmission {
         switch (action) {
             case SERVE -> {
                 refusal = "";
-                return hasMet(peerId, peer) || store(known -> withPeer(known, peerId, peer));
+                // A member that believes it is alone must still be able to ask this peer for its data.
+                return hasMet(peerId, peer)
+                        || store(known -> known.withPeer(peerId, peer.own())
+                                .withPeerUrls(known.peerUrls().isEmpty() ? peer.urls() : known.peerUrls()));
             }
             case HEAL, PAUSE, SET_ASIDE -> {
                 String finding = contact == Contact.PEER_RESTORED
@@ -133,12 +128,6 @@ public final class PeerAdmission {
             default -> refuse(contact, peerId, peer);
         }
         return false;
-    }
-
-    /** A member that believes it is alone must still be able to ask this peer for its data. */
-    private static DataDirRecord withPeer(DataDirRecord known, long peerId, Introduction peer) {
-        return known.withPeer(peerId, peer.own())
-                .withPeerUrls(known.peerUrls().isEmpty() ? peer.urls() : known.peerUrls());
     }
 
     private Contact contactWith(long peerId, Introduction peer) {
@@ -233,7 +222,8 @@ public final class PeerAdmission {
         }
     }
 
-    private boolean hasMet(long peerId, Introduction peer) {
+    /** Otherwise {@link #admits} may have to store that introduction. */
+    boolean hasMet(long peerId, Introduction peer) {
         return peer.own().equals(record.peers().get(peerId));
     }
 

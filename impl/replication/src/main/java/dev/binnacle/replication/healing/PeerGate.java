@@ -92,14 +92,9 @@ public final class PeerGate implements PeerHandler {
     public LogPosition position() {
         Lineage own = node.lineage().own().current();
         long lastWriteIndex = admission.hasWrites() ? own.newest().lastIndex() : 0;
-        long restoreId = admission.record().restoreId();
-        return new LogPosition(
-                node.identity().clusterId(),
-                restoreId,
-                own,
-                lastWriteIndex,
-                0,
-                node.state().isLeader());
+        long clusterId = node.identity().clusterId();
+        boolean isLeader = node.state().isLeader();
+        return new LogPosition(clusterId, admission.record().restoreId(), own, lastWriteIndex, 0, isLeader);
     }
 
     private ClusterMembers describeCluster() {
@@ -200,7 +195,9 @@ public final class PeerGate implements PeerHandler {
 
     @Override
     public Optional<Executor> admissionExecutor(long memberId, byte[] introduction) {
-        return admission.isFirstContact(memberId, introduction) ? Optional.of(fileWorker) : Optional.empty();
+        return Introduction.decode(introduction)
+                .filter(peer -> memberId != 0 && !admission.hasMet(memberId, peer))
+                .map(peer -> fileWorker);
     }
 
     @Override

@@ -128,14 +128,9 @@ public final class Survey {
             answers.pending.stream().sorted().forEach(this::ask);
         } else {
             Throwable cause = failure == null ? null : Objects.requireNonNullElse(failure.getCause(), failure);
-            answers.failures.put(
-                    url,
-                    url + ": "
-                            + (cause == null
-                                    ? "it has not joined yet"
-                                    : Objects.toString(cause.getMessage(), cause.toString())));
+            String why = cause == null ? "it has not joined yet" : cause.getMessage();
+            answers.failures.put(url, url + ": " + (why == null ? cause : why));
         }
-
         judge();
     }
 

@@ -85,7 +85,7 @@ public record Findings(
     }
 
     private static Found labelled(MemberFiles<?> files, Part part) throws IOException, StartException {
-        Optional<byte[]> bytes = files.readLabel(part);
+        Optional<byte[]> bytes = files.file(part).read();
         if (bytes.filter(Label::isOfLaterRelease).isPresent()) {
             throw new StartException("the data dir was written by a later release; start that release or a newer one");
         }
@@ -98,7 +98,7 @@ public record Findings(
     private static Findings compare(
             MemberFiles<?> files, MemberPaths places, @Nullable WalIdentity identity, Found log, Found database)
             throws IOException, StartException {
-        Optional<byte[]> bytes = files.readRecord();
+        Optional<byte[]> bytes = files.file(Part.RECORD).read();
         DataDirRecord record =
                 bytes.isEmpty() ? null : DataDirRecord.decode(bytes.get()).orElse(null);
         Label label = database.state == PartState.INTACT ? database.label : log.label;
@@ -179,9 +179,8 @@ public record Findings(
 
     /** Whether the member has no data and has never had contact, so that only the others know whether it has run. */
     public boolean isEmpty() {
-        return record == null
-                ? log == PartState.ABSENT && database == PartState.ABSENT
-                : recordState == RecordState.NEW && record.origin() == Origin.EMPTY;
+        boolean hasNoFiles = record == null && log == PartState.ABSENT && database == PartState.ABSENT;
+        return hasNoFiles || (recordState == RecordState.NEW && began(Origin.EMPTY));
     }
 
     /** Whether the member has joined a restored cluster, so that it must not begin a new one from its flags. */

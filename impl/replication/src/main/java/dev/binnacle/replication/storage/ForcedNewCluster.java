@@ -60,10 +60,8 @@ public final class ForcedNewCluster {
         }
         int keptCount = entries.size();
         if (membership.isLearner(serverId)) {
-            append(
-                    Kind.PROMOTE,
-                    serverId,
-                    new MemberCommand.PromoteMember(log.identity().memberId()));
+            long memberId = log.identity().memberId();
+            append(Kind.PROMOTE, serverId, new MemberCommand.PromoteMember(memberId));
         }
         others.forEach(id -> append(Kind.REMOVE, id, new MemberCommand.RemoveMember(ServerIds.find(id, memberIds))));
         HardState hardState = new HardState(term, serverId, lastIndex());
@@ -82,8 +80,8 @@ public final class ForcedNewCluster {
         for (Entry entry : log.entries()) {
             if (entry.kind() == EntryKind.CONFIGURATION) {
                 ConfigurationChange change = ConfigurationChange.decode(entry.payload());
-                memberIds.add(
-                        change.memberId()); // the first change of a member that the database lacks has its member id
+                // The first change of a member that the database lacks has its member id.
+                memberIds.add(change.memberId());
                 Membership next = membership.with(change);
                 boolean isRemoval = membership.contains(serverId) && !next.contains(serverId);
                 if (isRemoval && entry.index() > log.hardState().commitIndex()) {

@@ -11,8 +11,10 @@ import java.util.Optional;
 
 /** The data dir of a member. Log and database throw their own exceptions; see {@link MemberStorage}. */
 public interface MemberFiles<D extends DurableState> {
-    /** The parts that carry a {@link Label}. */
+    /** The {@link DataDirRecord}, the lineage of the compacted entries, and the two parts that carry a {@link Label}. */
     enum Part {
+        RECORD,
+        LINEAGE,
         LOG,
         DATABASE
     }
@@ -42,20 +44,8 @@ public interface MemberFiles<D extends DurableState> {
     /** Of the disk of the log or that of the database, whichever is fuller. Thread-safe. */
     DiskSpace diskSpace();
 
-    /** The bytes of the {@link DataDirRecord}; empty if there is none. */
-    Optional<byte[]> readRecord() throws IOException;
-
-    /** Replaces the record atomically and durably. Thread-safe. */
-    void writeRecord(byte[] bytes) throws IOException;
-
-    /** The bytes of the {@link Label} of that part; empty if there is none. */
-    Optional<byte[]> readLabel(Part part) throws IOException;
-
-    /** Replaces the label atomically and durably. The part itself need not exist yet. */
-    void writeLabel(Part part, byte[] bytes) throws IOException;
-
-    /** Has the terms and leaders of the compacted entries. */
-    SmallFile lineageFile();
+    /** For the log and the database this is their label, which may come before them. Thread-safe. */
+    SmallFile file(Part part);
 
     /** Whether {@link #setAside} could keep the files, as far as the disk tells. They may be open. */
     default boolean hasRoomToSetAside() {

@@ -7,9 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Converts a membership between the types of the state machine and the core, and the bytes in the header of a snapshot.
- */
+/** Converts a membership between the state machine, the core, and the bytes in the header of a snapshot. */
 public final class MembershipCodec {
     private static final int COUNT_MAX = 1 << 16;
 
@@ -47,20 +45,16 @@ public final class MembershipCodec {
     /** Where the bytes of {@link #encode} end in the header of a snapshot.  */
     public static int endOffset(byte[] header) {
         ByteBuffer buffer = ByteBuffer.wrap(header);
-        decodeIds(buffer);
-        decodeIds(buffer);
+        skipIds(buffer);
+        skipIds(buffer);
         return buffer.position() + Long.BYTES;
     }
 
-    private static List<Long> decodeIds(ByteBuffer buffer) {
+    private static void skipIds(ByteBuffer buffer) {
         int count = buffer.getInt();
         if (count < 0 || count > COUNT_MAX || count > buffer.remaining() / Long.BYTES) {
             throw new IllegalArgumentException("the membership has " + count + " members, but not the bytes for them");
         }
-        List<Long> ids = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            ids.add(buffer.getLong());
-        }
-        return ids;
+        buffer.position(buffer.position() + count * Long.BYTES);
     }
 }

@@ -127,8 +127,7 @@ public final class StorageOpener<D extends DurableState> {
     public void reserveId(List<URI> peerUrls) throws IOException, StartException {
         Findings found = read();
         if (found.isEmpty() && found.recordState() == RecordState.ABSENT) {
-            files.writeRecord(
-                    DataDirRecord.create(random, 0, Origin.EMPTY, peerUrls).encode());
+            store(DataDirRecord.create(random, 0, Origin.EMPTY, peerUrls));
         }
     }
 
@@ -138,8 +137,8 @@ public final class StorageOpener<D extends DurableState> {
         DataDirRecord record = found.record();
         if (found.log() == PartState.ABSENT) {
             record = recordForNewLog(found, state);
-            files.writeRecord(record.encode());
-            files.writeLabel(Part.LOG, record.label().encode());
+            store(record);
+            files.file(Part.LOG).write(record.label().encode());
         }
         WriteAheadLog wal = files.openLog(Objects.requireNonNullElse(found.logIdentity(), state.identity()));
         RecoveredLog log = wal.recovered();
@@ -164,9 +163,13 @@ public final class StorageOpener<D extends DurableState> {
         return withDatabase(found, wal, log, state.members(), record);
     }
 
+    private void store(DataDirRecord record) throws IOException {
+        files.file(Part.RECORD).write(record.encode());
+    }
+
     private DataDirRecord update(DataDirRecord stored, DataDirRecord next) throws IOException {
         if (!next.equals(stored)) {
-            files.writeRecord(next.encode());
+            store(next);
         }
         return next;
     }
@@ -207,7 +210,7 @@ public final class StorageOpener<D extends DurableState> {
                 "files are replaced only for a new generation or a new member");
 
         DataDirRecord record = setAside(generation, state.restoreId(), state.otherUrls());
-        files.writeLabel(Part.LOG, record.label().encode());
+        files.file(Part.LOG).write(record.label().encode());
         Findings found = read();
         WriteAheadLog wal = files.openLog(state.identity());
         return withDatabase(found, wal, wal.recovered(), state.members(), record);
@@ -227,9 +230,9 @@ public final class StorageOpener<D extends DurableState> {
         DataDirRecord record =
                 DataDirRecord.create(random, generation, Origin.EMPTY, peerUrls).withRestoreId(restoreId);
         Invariant.check(record.id() != lost.id(), "new files get a new id");
-        files.writeRecord(record.withStage(Stage.REPLACING, 0).encode());
+        store(record.withStage(Stage.REPLACING, 0));
         files.setAside(isInterrupted || hasData);
-        files.writeRecord(record.encode());
+        store(record);
         return record;
     }
 
@@ -253,8 +256,7 @@ public final class StorageOpener<D extends DurableState> {
 
     /** For files that are closed. */
     public void note(Note note, String word) throws IOException, StartException {
-        files.writeRecord(
-                Objects.requireNonNull(read().record()).with(note, word).encode());
+        store(Objects.requireNonNull(read().record()).with(note, word));
     }
 
     /**
@@ -296,7 +298,7 @@ public final class StorageOpener<D extends DurableState> {
             if (found.database() == PartState.ABSENT) {
                 requireAllEntries(0, log);
                 Label label = known == null ? found.label() : known.label();
-                files.writeLabel(Part.DATABASE, label.encode());
+                files.file(Part.DATABASE).write(label.encode());
             }
             backend = files.openDatabase();
             AppliedState applied = backend.applied();
@@ -345,16 +347,13 @@ public final class StorageOpener<D extends DurableState> {
         if (record.stage() == Stage.COMPLETE) {
             return record;
         }
-        files.writeRecord(record.encode());
-        files.writeLabel(Part.LOG, record.label().encode());
-        files.writeLabel(Part.DATABASE, record.label().encode());
-        boolean isOfRestore = record.restoreId() != 0 && record.origin() != Origin.EARLIER;
-        DataDirRecord completed = record.withStage(Stage.COMPLETE, 0);
-        if (isOfRestore && record.restoredAtMs() == 0) { // the survivor of a rescue has stored its order there
-            completed = completed.restoredAt(wallTimeMs.getAsLong());
-        }
-        files.writeRecord(completed.encode());
-        return completed;
+        store(record);
+        files.file(Part.LOG).write(record.label().encode());
+        files.file(Part.DATABASE).write(record.label().encode());
+        // The survivor of a rescue has stored the time of its order.
+        boolean lacksDate = record.restoreId() != 0 && record.origin() != Origin.EARLIER && record.restoredAtMs() == 0;
+        return update(
+                record, (lacksDate ? record.restoredAt(wallTimeMs.getAsLong()) : record).withStage(Stage.COMPLETE, 0));
     }
 
     /** Files without a record get a new id. If they have lost their record, the other members notice that. */

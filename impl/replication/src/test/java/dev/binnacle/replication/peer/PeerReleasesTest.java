@@ -34,7 +34,7 @@ class PeerReleasesTest {
     void each_peer_has_the_release_of_its_last_handshake() {
         releases.onHandshake(0xa, new Release("2.0.0", "22222222"));
         releases.onHandshake(0xb, new Release("2.0.0", "22222222"));
-        releases.onHandshake(0xa, Release.UNKNOWN);
+        releases.onHandshake(0xa, new Release("", ""));
 
         assertThat(labelsOf("binnacle_peer_build_info"))
                 .containsExactlyInAnyOrder("unknown a unknown", "22222222 b 2.0.0");

@@ -36,9 +36,8 @@ final class SimulatedDataDir {
     private ModelledLog log = new ModelledLog();
     private SimulatedDatabase database = new SimulatedDatabase();
     private ObservedServer server;
-    private byte @Nullable [] record;
-    private byte @Nullable [] lineage;
-    private final Map<MemberFiles.Part, byte[]> labels = new EnumMap<>(MemberFiles.Part.class);
+
+    private final Map<Part, byte[]> small = new EnumMap<>(Part.class);
     private @Nullable Volume unmounted;
     private boolean wasReplacedSinceUnmount;
     private long failingUntilMs;
@@ -83,7 +82,7 @@ final class SimulatedDataDir {
     /** The former server stays known to the invariants, with what it had confirmed. */
     void wipeLog() {
         server.onDown();
-        labels.remove(MemberFiles.Part.LOG);
+        small.remove(Part.LOG);
         log = new ModelledLog();
         log.files().setFull(isFull);
         server = new ObservedServer(machine.context(), log);
@@ -100,7 +99,7 @@ final class SimulatedDataDir {
     }
 
     void wipeDatabase() {
-        labels.remove(MemberFiles.Part.DATABASE);
+        small.remove(Part.DATABASE);
         database = new SimulatedDatabase();
         isRestored = false;
         hasLostData = true;
@@ -108,10 +107,11 @@ final class SimulatedDataDir {
 
     /** @param isDeleted false if only a bit flips */
     void loseRecord(boolean isDeleted) {
+        byte[] record = isDeleted ? small.remove(Part.RECORD) : small.get(Part.RECORD);
         if (record != null && !isDeleted) {
             record[record.length / 2] ^= 1;
         }
-        record = isDeleted ? null : record;
+
         hasLostRecord = true;
         hasLostData = true;
     }
@@ -122,12 +122,12 @@ final class SimulatedDataDir {
             ModelledLog log,
             ObservedServer server,
             SimulatedDatabase database,
-            byte @Nullable [] record,
-            Map<MemberFiles.Part, byte[]> labels) {}
+
+            Map<Part, byte[]> small) {}
 
     /** Leaves an empty mount point. No process may run. */
     void unmount(boolean isWhole) {
-        unmounted = new Volume(isWhole, log, server, database, record, new EnumMap<>(labels));
+        unmounted = new Volume(isWhole, log, server, database, new EnumMap<>(small));
         wasReplacedSinceUnmount = false;
         wipeLog();
         if (isWhole) {
@@ -163,25 +163,20 @@ final class SimulatedDataDir {
         log.files().setFull(isFull);
         log.files().failForce(0);
         server = volume.server;
-        labels.compute(MemberFiles.Part.LOG, (part, hidden) -> volume.labels.get(part));
+        small.compute(Part.LOG, (part, hidden) -> volume.small.get(part));
         if (volume.isWhole) {
             database = volume.database;
-            record = volume.record;
-            labels.compute(MemberFiles.Part.DATABASE, (part, hidden) -> volume.labels.get(part));
+            small.compute(Part.RECORD, (part, hidden) -> volume.small.get(part));
+            small.compute(Part.DATABASE, (part, hidden) -> volume.small.get(part));
         }
         hasLostData = true; // the cluster may have replaced this data dir
     }
 
     /** The volume of the log, and that of all other files, at one moment. */
-    record Snapshot(
-            ModelledLog log,
-            SimulatedDatabase database,
-            byte @Nullable [] record,
-            byte @Nullable [] lineage,
-            Map<MemberFiles.Part, byte[]> labels) {}
+    record Snapshot(ModelledLog log, SimulatedDatabase database, Map<Part, byte[]> small) {}
 
     Snapshot takeSnapshot(SimulationRandom random) {
-        return new Snapshot(log.copy(random), database.copy(), record, lineage, new EnumMap<>(labels));
+        return new Snapshot(log.copy(random), database.copy(), new EnumMap<>(small));
     }
 
     void goBack(Snapshot ofLog, Snapshot ofData, SimulationRandom random) {
@@ -189,14 +184,13 @@ final class SimulatedDataDir {
         log = ofLog.log.copy(random);
         server = new ObservedServer(machine.context(), log);
         database = ofData.database.copy();
-        record = ofData.record;
-        lineage = ofData.lineage;
-        labels.compute(MemberFiles.Part.LOG, (part, replaced) -> ofLog.labels.get(part));
-        labels.compute(MemberFiles.Part.DATABASE, (part, replaced) -> ofData.labels.get(part));
+        small.clear();
+        small.putAll(ofData.small);
+        small.compute(Part.LOG, (part, replaced) -> ofLog.small.get(part));
     }
 
     void loseLineage() {
-        lineage = null;
+        small.remove(Part.LINEAGE);
     }
 
     /** The restored data has been used since, so the member may heal like any other. */
@@ -242,8 +236,8 @@ final class SimulatedDataDir {
     void fill(MemoryBackend contents, DataDirRecord restored) {
         database.open();
         database.replace(contents);
-        record = restored.encode();
-        labels.put(MemberFiles.Part.DATABASE, restored.label().encode());
+        small.put(Part.RECORD, restored.encode());
+        small.put(Part.DATABASE, restored.label().encode());
     }
 
     /** Writes the log and the record of a move from etcd. Neither part has a label yet. No process may run. */
@@ -258,9 +252,8 @@ final class SimulatedDataDir {
             written.append(contents.hardState(), contents.entries());
             written.force();
         }
-        record = moved.encode();
-        lineage = null;
-        labels.clear();
+        small.clear();
+        small.put(Part.RECORD, moved.encode());
     }
 
     LogContents logContents() {
@@ -301,7 +294,8 @@ final class SimulatedDataDir {
 
     /** Whether the member has stored the data dir id of that member. */
     boolean hasMet(long memberId) {
-        return record != null && new String(record, UTF_8).contains("peer " + Long.toHexString(memberId));
+        return new String(small.getOrDefault(Part.RECORD, new byte[0]), UTF_8)
+                .contains("peer " + Long.toHexString(memberId));
     }
 
     Handle open(SimulatedProcess process) {
@@ -372,42 +366,18 @@ final class SimulatedDataDir {
         }
 
         @Override
-        public Optional<byte[]> readRecord() throws IOException {
-            maybeFail();
-            return Optional.ofNullable(record);
-        }
-
-        @Override
-        public void writeRecord(byte[] bytes) throws IOException {
-            beforeWrite();
-            record = bytes;
-        }
-
-        @Override
-        public Optional<byte[]> readLabel(Part part) throws IOException {
-            maybeFail();
-            return Optional.ofNullable(labels.get(part));
-        }
-
-        @Override
-        public void writeLabel(Part part, byte[] bytes) throws IOException {
-            beforeWrite();
-            labels.put(part, bytes);
-        }
-
-        @Override
-        public SmallFile lineageFile() {
+        public SmallFile file(Part part) {
             return new SmallFile() {
                 @Override
                 public Optional<byte[]> read() throws IOException {
                     maybeFail();
-                    return Optional.ofNullable(lineage);
+                    return Optional.ofNullable(small.get(part));
                 }
 
                 @Override
                 public void write(byte[] bytes) throws IOException {
                     beforeWrite();
-                    lineage = bytes;
+                    small.put(part, bytes);
                 }
             };
         }
