@@ -269,6 +269,12 @@ class StoriesTest {
                 .isEqualTo(Ending.ALL_WAIT);
     }
 
+    @Test
+    void of_members_that_were_each_restored_as_a_cluster_of_one_only_one_serves() {
+        assertThat(play("found 2 new; snapshot; write; stop; restore oo; serve 1; expect 2 own-cluster"))
+                .isEqualTo(Ending.SOME_WAIT);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"stop; run 1;", "idle 1; idle 1; idle 1; idle 1; idle 1; idle 1;"})
     void an_emptied_member_stops_for_its_cluster_after_a_restart_and_after_a_minute_too(String since) {

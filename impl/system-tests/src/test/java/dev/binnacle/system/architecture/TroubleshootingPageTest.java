@@ -17,14 +17,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** An operator who searches the manual for the words of a refusal, a warning or a finding finds them. */
 class TroubleshootingPageTest {
-    private static final String HEALING = "impl/replication/src/main/java/dev/binnacle/replication/healing/";
-    private static final String SERVING = "impl/replication/src/main/java/dev/binnacle/replication/serving/";
+    private static final String EXPLANATIONS =
+            "impl/replication/src/main/resources/dev/binnacle/replication/config/explanations.properties";
     private static final String NODE = "impl/node/src/main/java/dev/binnacle/node/";
 
     private static final Set<Status.Code> MISTAKES_OF_THE_CALLER = Set.of(
@@ -42,12 +41,17 @@ class TroubleshootingPageTest {
 
     private static List<String> matchesIn(String file, String regex) {
         List<String> found = Pattern.compile(regex)
-                .matcher(read(file))
+                .matcher(file.equals(EXPLANATIONS) ? explanations() : read(file))
                 .results()
                 .map(match -> match.group(1).strip())
                 .toList();
         assertThat(found).as("matches of %s in %s", regex, file).isNotEmpty();
         return found;
+    }
+
+    /** With each text on one line. */
+    private static String explanations() {
+        return read(EXPLANATIONS).replaceAll("\\\\\n *", "");
     }
 
     private List<String> missingOf(Stream<String> texts) {
@@ -77,7 +81,7 @@ class TroubleshootingPageTest {
 
     @Test
     void every_refusal_between_members_is_on_the_page() {
-        List<String> ofDataDirs = matchesIn(HEALING + "PeerAdmission.java", "is refused, because ([^\":]+)");
+        List<String> ofDataDirs = matchesIn(EXPLANATIONS, "is refused, because ([^.:]+)");
 
         assertThat(missingOf(Stream.concat(
                         Arrays.stream(HandshakeRefusal.values()).map(HandshakeRefusal::description),
@@ -87,23 +91,18 @@ class TroubleshootingPageTest {
 
     @Test
     void every_reason_why_a_member_cannot_heal_is_on_the_page() {
-        List<String> obstacles = matchesIn(
-                SERVING + "Loss.java",
-                "(?s)((?<=NO_MAJORITY = ).*?;|\"another process.*?\"|(?<=Optional.of\\().*?;|\"the log in .*?\\);)");
+        List<String> obstacles = matchesIn(EXPLANATIONS, "this member has lost its data; (.*)");
 
         assertThat(obstacles)
                 .hasSize(5)
-                .allSatisfy(obstacle -> assertThat(obstacle.split("[\",.;]"))
+                .allSatisfy(obstacle -> assertThat(obstacle.split("[{},.;]"))
                         .anyMatch(words -> words.length() > 30 && page.contains(words.strip())));
     }
 
     @Test
     void the_reasons_for_waiting_in_the_manual_are_words_that_a_member_logs() {
-        String messages = (Stream.of("Founding", "Plan", "SlowLook", "Removal", "Rescue", "LoneMember")
-                                .map(name -> read(SERVING + name + ".java"))
-                                .collect(Collectors.joining())
-                        + read("impl/datadir/src/main/java/dev/binnacle/datadir/restore/InitialRestore.java"))
-                .replaceAll("\"\\s*\\+ \"", "");
+        String messages =
+                explanations() + read("impl/datadir/src/main/java/dev/binnacle/datadir/restore/InitialRestore.java");
 
         assertThat(matchesIn("docs/concepts/founding.md", "(?m)^\\| `([^`]+ [^`]+)`"))
                 .allMatch(messages::contains);
