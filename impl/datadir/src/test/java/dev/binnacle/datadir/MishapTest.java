@@ -20,6 +20,7 @@ import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.MemberFiles;
 import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.replication.storage.SmallFile;
 import dev.binnacle.replication.storage.StorageOpener;
 import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.wal.format.WalException;
@@ -346,17 +347,22 @@ class MishapTest {
         MemberFiles<DurableBackend> disk = new StoreFiles(config(name));
         AtomicInteger callsLeft = new AtomicInteger(Integer.parseInt(name.substring(1)));
         @SuppressWarnings("unchecked") // it passes each call to disk
-        var files = (MemberFiles<DurableBackend>) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {MemberFiles.class}, (proxy, method, arguments) -> {
-                    if (method.getExceptionTypes().length > 0 && callsLeft.decrementAndGet() == 0) {
-                        throw new IOException("Too many open files");
-                    }
-                    try {
-                        return method.invoke(disk, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getTargetException();
-                    }
-                });
+        var files = (MemberFiles<DurableBackend>) failing(MemberFiles.class, disk, callsLeft);
         return new StorageOpener<>(config(name).replica(), files, random);
+    }
+
+    /** The calls of its small files count too. */
+    private static Object failing(Class<?> type, Object target, AtomicInteger callsLeft) {
+        return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+            if (method.getExceptionTypes().length > 0 && callsLeft.decrementAndGet() == 0) {
+                throw new IOException("Too many open files");
+            }
+            try {
+                Object result = method.invoke(target, arguments);
+                return result instanceof SmallFile ? failing(SmallFile.class, result, callsLeft) : result;
+            } catch (InvocationTargetException e) {
+                throw e.getTargetException();
+            }
+        });
     }
 }

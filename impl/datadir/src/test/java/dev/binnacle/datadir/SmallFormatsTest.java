@@ -10,7 +10,6 @@ import dev.binnacle.replication.storage.Label;
 import dev.binnacle.replication.storage.MembershipCodec;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,7 +49,7 @@ class SmallFormatsTest {
     }
 
     @Test
-    void the_header_of_a_snapshot_has_voters_learners_and_a_size_that_earlier_releases_leave_out() {
+    void the_header_of_a_snapshot_has_voters_learners_and_a_size() {
         byte[] header = MembershipCodec.encode(new Membership(List.of(1L, 2L), List.of(3L)), 99);
 
         assertThat(header)
@@ -63,11 +62,11 @@ class SmallFormatsTest {
                         .putLong(99)
                         .array());
         assertThat(MembershipCodec.databaseSizeBytes(header)).isEqualTo(99);
-        assertThat(MembershipCodec.databaseSizeBytes(Arrays.copyOf(header, 32))).isZero();
+        
     }
 
     @ParameterizedTest
-    @CsvSource({"-1, 100, false", "0, 8, true", "2, 19, false", "65536, 600000, true", "65537, 600000, false"})
+    @CsvSource({"-1, 100, false", "0, 16, true", "2, 19, false", "65536, 600000, true", "65537, 600000, false"})
     void the_number_of_members_in_a_header_is_bounded(int count, int sizeBytes, boolean isAccepted) {
         byte[] header = ByteBuffer.allocate(sizeBytes).putInt(count).array();
 

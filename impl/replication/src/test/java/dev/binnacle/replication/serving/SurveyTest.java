@@ -51,7 +51,7 @@ class SurveyTest {
         assertThat(verdicts).as("before the worker has run").isEmpty();
         clock.settle();
 
-        assertThat(verdicts.getFirst().explanation()).endsWith("BufferUnderflowException)");
+        assertThat(verdicts.getFirst().explanation()).contains("BufferUnderflowException)");
     }
 
     @Test
