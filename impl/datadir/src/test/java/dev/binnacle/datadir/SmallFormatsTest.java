@@ -62,7 +62,6 @@ class SmallFormatsTest {
                         .putLong(99)
                         .array());
         assertThat(MembershipCodec.databaseSizeBytes(header)).isEqualTo(99);
-        
     }
 
     @ParameterizedTest

@@ -31,6 +31,8 @@ final class StoryProcedures {
     /** The keys of the last named survivor that no client knows to be written. They stay only with that survivor. */
     private List<String> tailOfSurvivor = List.of();
 
+    private boolean mayFoundAnew;
+
     StoryProcedures(StoryCluster cluster) {
         this.cluster = cluster;
         this.judge = cluster.judge;
@@ -195,11 +197,12 @@ final class StoryProcedures {
         }
         cluster.removed.clear();
         // Whichever cluster serves has the keys of the backup, unless empty members found one of their own.
+        // They may have done so after the last restore, if a fault has kept one of them from healing before.
         long emptyCount = cluster.machines.stream()
-                .filter(machine -> !machine.hasWholeData())
+                .filter(machine -> !machine.hasWholeData()
+                        || (mayFoundAnew && Collections.disjoint(machine.keys(), backup.keys())))
                 .count();
-        boolean mayFoundAnew =
-                2 * emptyCount > choices.length() && !cluster.machine(1).isAuto();
+        mayFoundAnew = 2 * emptyCount > choices.length() && !cluster.machine(1).isAuto();
         Set<String> kept = new TreeSet<>(mayFoundAnew ? List.of() : backup.keys());
         kept.addAll(keysOfAtLeast(choices.length() / 2 + 1));
         judge.onRestore(kept);

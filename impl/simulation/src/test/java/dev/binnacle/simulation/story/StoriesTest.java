@@ -270,6 +270,14 @@ class StoriesTest {
     }
 
     @Test
+    void a_cluster_that_emptied_members_have_founded_between_two_restores_refuses_the_restored_member() {
+        assertThat(
+                        play(
+                                "found 3 new; snapshot; write; restore e--; restore -e-; run 12; restore --r; expect 3 refused"))
+                .isEqualTo(Ending.SOME_WAIT);
+    }
+
+    @Test
     void of_members_that_were_each_restored_as_a_cluster_of_one_only_one_serves() {
         assertThat(play("found 2 new; snapshot; write; stop; restore oo; serve 1; expect 2 own-cluster"))
                 .isEqualTo(Ending.SOME_WAIT);
