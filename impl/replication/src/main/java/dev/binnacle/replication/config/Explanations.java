@@ -1,5 +1,6 @@
 package dev.binnacle.replication.config;
 
+import java.util.Locale;
 import java.util.ResourceBundle;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The texts of {@code explanations.properties}: what a member has seen, what it waits for, and the way out. */
 public final class Explanations {
     private static final ResourceBundle TEXTS =
-            ResourceBundle.getBundle(Explanations.class.getPackageName() + ".explanations");
+            ResourceBundle.getBundle(Explanations.class.getPackageName() + ".explanations", Locale.ROOT);
     private static final Pattern NAME = Pattern.compile("\\{([\\w.]+)}");
 
     private Explanations() {}

@@ -10,6 +10,7 @@ import dev.binnacle.replication.storage.SmallFile;
 import dev.binnacle.statemachine.file.DirectoryLock;
 import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.statemachine.file.DurableFiles;
+import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.statemachine.storage.DurableState;
 import dev.binnacle.statemachine.storage.LogPosition;
 import dev.binnacle.wal.chronicle.ChronicleLog;
