@@ -19,6 +19,7 @@
 (*   a majority, one has only that member.  Three machines imply that.     *)
 (* - Names: a member is its name, its URLs and its token.  A cluster that  *)
 (*   has never met it, and that its flags do not list, has no claim to it. *)
+(*   Nor has a lone store without an order to one that serves with one.    *)
 (* - Clocks: the time in the order of a rescue tells which data is older.  *)
 (* - Forward: no disk goes back in time.  The lineage judges that.         *)
 (*                                                                         *)
@@ -159,6 +160,9 @@ Replaced(w, m, a) ==
   LET of == w.history[w.disk[m].h]
   IN IF of.kind = "rescued" THEN Knowing(a, m) ELSE Senders(a, of.from)
 
+\* The assumption Names.
+Outranks(of, other) == of.kind # "founded" /\ other.kind = "founded"
+
 LoneSees(w, m, a, sign) ==
   CASE sign = "EXPECTED" -> ListOf(w, m) # {m} \/ Listing(a, m) # {}
     [] sign = "OTHER_URLS" -> ListOf(w, m) # {m} /\ ~w.history[w.disk[m].h].hasUrls
@@ -166,7 +170,9 @@ LoneSees(w, m, a, sign) ==
     [] sign = "REPLACED" -> Replaced(w, m, a) # {}
     [] sign = "MAJORITY" ->
          \E n \in Listing(a, m) : IsMajority(Senders(a, a[n].h), a[n].of.voters) /\ n \in ListOf(w, m) \cup Knowing(a, m)
-    [] sign = "OTHER_STORE" -> \E n \in Clusters(a) \cap ListOf(w, m) : a[n].of.voters = {n} /\ a[n].log # {}
+    [] sign = "OTHER_STORE" ->
+         \E n \in Clusters(a) \cap ListOf(w, m) :
+           a[n].of.voters = {n} /\ a[n].log # {} /\ ~(Runs(w, m) /\ Outranks(w.history[w.disk[m].h], a[n].of))
     [] OTHER -> FALSE
 
 \* The data of another cluster, or of another restore, never replaces the files of a member.
@@ -429,7 +435,8 @@ OneStore ==
   \A m, n \in Member :
     Serves(world, m) /\ Serves(world, n) /\ world.disk[m].h # world.disk[n].h =>
       /\ \/ m \in Voters(world, n) /\ (m \in world.disk[n].met \/ n \in ListOf(world, m))
-         \/ IsLone(world, m) /\ IsLone(world, n) /\ m \in ListOf(world, n)
+         \/ /\ IsLone(world, m) /\ IsLone(world, n) /\ m \in ListOf(world, n)
+            /\ ~Outranks(world.history[world.disk[n].h], world.history[world.disk[m].h])
          => ~IsSettled
       /\ m \in ListOf(world, n) => world.history[world.disk[m].h].hasUrls \/ world.history[world.disk[n].h].hasUrls
 

@@ -7,6 +7,7 @@ import dev.binnacle.config.MemberConfig;
 import dev.binnacle.datadir.disk.StoreFiles;
 import dev.binnacle.replication.storage.DataDirRecord.Note;
 import dev.binnacle.replication.storage.InitialState;
+import dev.binnacle.replication.storage.MemberFiles.Part;
 import dev.binnacle.replication.storage.StorageOpener;
 import java.nio.file.Path;
 import java.util.Map;
@@ -29,13 +30,16 @@ class LeftoverFlagTest {
         assertThat(opener.open()).isEmpty();
         var founded = opener.create(InitialState.ofNewCluster(config.replica()));
         founded.close();
-        opener.note(Note.FORCE_FLAG, hasStayed ? "yes" : "");
+        // As the previous release has left a forced member that has peers again.
+        new StoreFiles(config)
+                .file(Part.RECORD)
+                .write(founded.dataDir().restored().afterRun(hasStayed).encode());
 
         opener.setForcesNewCluster(true);
         var forced = opener.open().orElseThrow();
         forced.close();
 
-        assertThat(forced.dataDir().has(Note.FORCE_FLAG)).isTrue();
+        assertThat(forced.dataDir().has(Note.UNFLAGGED)).isFalse();
         assertThat(forced.dataDir().has(Note.DOUBTED)).isEqualTo(hasStayed);
     }
 }

@@ -116,7 +116,7 @@ class MemberHealingTest {
 
         assertThat(forced.waitingPorts.getLast().hindrance.get()).contains("runs with a majority");
         assertThat(new String(member.files.file(Part.RECORD).read().orElseThrow(), StandardCharsets.UTF_8))
-                .contains("force-flag yes", "doubted yes");
+                .contains("doubted yes");
         for (int round = 0; round < 4; round++) {
             forced.peerClient.takeRequests().forEach(SentRequest::lose);
             member.clock.advanceMs(250);

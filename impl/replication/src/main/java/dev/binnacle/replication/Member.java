@@ -47,9 +47,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * The life of a member: it opens its files, asks its peers where the rules need that, carries out their {@link Verdict},
- * and runs a {@link MemberRun}. If it loses data, it gets a new generation from the leader and runs again on empty files.
- * All of that happens on one worker, which never waits for another thread; the public methods may be called on any.
+ * The life of a member: it opens its files, carries out the {@link Verdict} of a survey, and runs a {@link MemberRun}.
+ * If it loses data, it gets a new generation from the leader and runs again on empty files. All of that happens on one
+ * worker, which never waits for another thread; the public methods may be called on any thread.
  */
 public final class Member<D extends DurableState> {
     private static final Logger LOG = LoggerFactory.getLogger(Member.class);

@@ -76,8 +76,7 @@ final class MemberRun {
         this.environment = environment;
         this.storage = storage.withoutEntries();
         this.workers = workers;
-        RunAssembly<R> assembly =
-                new RunAssembly<>(config, environment, storage, instance.machine(), registry, this::newWorker);
+        var assembly = new RunAssembly<>(config, environment, storage, instance.machine(), registry, this::newWorker);
         this.parts = assembly;
         this.context = assembly.context;
         Worker fileWorker = newWorker("snapshot");
@@ -107,8 +106,8 @@ final class MemberRun {
         BooleanSupplier canKeepFiles = environment.files()::hasRoomToSetAside;
         this.gate = new PeerGate(context, admission, fileWorker, canKeepFiles, onRefusal, service::onPeerHttpRequest);
         this.logCheck = new PeriodicLogCheck(storage.wal(), context.timers().on(fileWorker));
-        Consumer<List<ClusterMember>> recorder =
-                members -> fileWorker.execute(() -> admission.recordMembers(context.memberId(), members));
+        Consumer<List<ClusterMember>> recorder = members -> fileWorker.execute(() -> admission.recordRun(
+                context.memberId(), members, config.storage().forcesNewCluster()));
         this.membership = new MemberList(context, service::isReady, recorder, this::onRemoval);
         this.consensusAgent = new ConsensusAgent(context, parts.core, parts.pendingProposals, snapshots);
     }
@@ -150,7 +149,7 @@ final class MemberRun {
     }
 
     /**
-     * Returns null unless this member is the only one of its cluster, and has never met a peer. The result is thread-safe.
+     * Returns null unless this member is alone in its cluster, and has never met a peer. The result is thread-safe.
      *
      * @param opened as {@link #assemble} has got it
      */

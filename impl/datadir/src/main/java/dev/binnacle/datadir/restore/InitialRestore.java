@@ -96,7 +96,7 @@ public final class InitialRestore implements InitialData {
 
     @Override
     public Optional<String> obstacle() throws IOException {
-        if (outdated != null && outdated.awaitsRestore()) {
+        if (outdated != null && outdated.unfinished().isPresent()) {
             return Optional.empty();
         }
         String none =

@@ -96,11 +96,6 @@ record OutdatedFiles(MemberConfig config, Rescue order) implements SnapshotResto
         DurableFiles.DISK.forceDirectory(dataDir.wal());
     }
 
-    /** Whether this member has set files aside that it has yet to restore. */
-    boolean awaitsRestore() throws IOException {
-        return unfinished().isPresent();
-    }
-
     @Override
     public SnapshotRestore.Copied copyTo(StorageBackend database) throws IOException {
         DataDir aside = unfinished().orElseThrow(() -> new IOException("the former files of this member are gone"));
@@ -109,7 +104,8 @@ record OutdatedFiles(MemberConfig config, Rescue order) implements SnapshotResto
                 .copyTo(database);
     }
 
-    private Optional<DataDir> unfinished() throws IOException {
+    /** The files that this member has set aside, and has yet to restore. */
+    Optional<DataDir> unfinished() throws IOException {
         for (Path entry : DirectoryTree.list(inUse().root(), any -> true)) {
             String name = String.valueOf(entry.getFileName());
             if (name.matches(DataDir.BEFORE_RESTORE + "(-[0-9]+)?")

@@ -178,12 +178,10 @@ final class DisputeSettlement {
             String finding = describe(dispute) + Explanations.of("dispute.outgrown", any -> "");
             admission.giveUp(new DataLostException(action, finding, List.of(leaderUrl)));
         } else {
+            String finding = describe(dispute) + ", and a majority serves with the other log";
             fileWorker.execute(() -> {
                 if (canKeepFiles.getAsBoolean()) {
-                    admission.giveUp(new DataLostException(
-                            Action.HEAL,
-                            describe(dispute) + ", and a majority serves with the other log",
-                            List.of(leaderUrl)));
+                    admission.giveUp(new DataLostException(action, finding, List.of(leaderUrl)));
                 } else {
                     obstacle = "its disk has no room for its files beside the data of the majority";
                 }

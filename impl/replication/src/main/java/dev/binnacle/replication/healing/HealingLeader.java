@@ -72,7 +72,7 @@ final class HealingLeader implements ApplyObserver {
         }
     }
 
-    /** The read shows first that there is a quorum, so that no change waits in the log for a member that has given up. */
+    /** The read shows first that there is a quorum, so no change waits in the log for a member that has given up. */
     private void replicateReplacement(ClusterMember member, ResponseCallback<NewGeneration> callback) {
         var command = new MemberCommand.ReplaceDataDir(member.memberId(), member.generation());
         consensus.read((applied, failure) -> {

@@ -232,7 +232,7 @@ public final class PeerAdmission {
         onLoss.accept(loss);
     }
 
-    private KnownDataDir own() {
+    KnownDataDir own() {
         return new KnownDataDir(record.generation(), record.id());
     }
 
@@ -259,11 +259,12 @@ public final class PeerAdmission {
         return record.peers().containsKey(peerId) || hasStarted(peerId);
     }
 
-    /** Remembers where the other members are, for the day when the database is lost. */
-    public void recordMembers(long ownId, List<ClusterMember> all) {
-        List<URI> urls = DataDirRecord.urlsOfOthers(all, ownId);
-        if (!urls.equals(record.peerUrls())) {
-            store(known -> known.withPeerUrls(urls));
+    /** Remembers where the other members are, for the day when the database is lost, and whether the flag is gone. */
+    public void recordRun(long ownId, List<ClusterMember> all, boolean forcesNewCluster) {
+        UnaryOperator<DataDirRecord> change =
+                known -> known.afterRun(forcesNewCluster).withPeerUrls(DataDirRecord.urlsOfOthers(all, ownId));
+        if (!change.apply(record).equals(record)) {
+            store(change);
         }
     }
 

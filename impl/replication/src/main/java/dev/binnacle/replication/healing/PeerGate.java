@@ -12,6 +12,7 @@ import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
 import dev.binnacle.replication.storage.ClusterIds;
+import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataLostException;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.storage.AppliedState;
@@ -100,7 +101,8 @@ public final class PeerGate implements PeerHandler {
     private ClusterMembers describeCluster() {
         LogPosition position = position();
         long tokenHash = ClusterIds.ofToken(node.config().cluster().token());
-        var sender = new Sender(node.memberId(), tokenHash, admission.record().allDataDirs(node.memberId()), position);
+        DataDirRecord withOwn = admission.record().withPeer(node.memberId(), admission.own());
+        var sender = new Sender(node.memberId(), tokenHash, withOwn.peers(), position);
         return new ClusterMembers(position.clusterId(), admission.members(), position.restoreId(), sender);
     }
 

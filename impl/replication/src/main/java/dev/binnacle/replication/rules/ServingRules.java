@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * and a test compares both functions with those of the model on all inputs.
  */
 public final class ServingRules {
-    /** Each row has stakes, orders and rules. A rule is a sign and an action, and the first whose sign is seen decides. */
+    /** Stakes, orders and rules. A rule is a sign and an action, and the first whose sign is seen decides. */
     private static final String TABLE = """
             EMPTY JOINED      | EXISTING       | KNOWN HEAL, UNHEARD WAIT, OTHER_CLUSTER EXIT, LISTED JOIN
             EMPTY JOINED      | EXISTING       | PENDING ASK, UNCONFIRMED ASK, NONE EXIT

@@ -11,6 +11,7 @@ import dev.binnacle.replication.rules.ServingRules.Stake;
 import dev.binnacle.replication.serving.Answers.Look;
 import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
 import dev.binnacle.replication.storage.DataDirRecord.Note;
+import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.statemachine.members.ClusterMember;
 import java.io.IOException;
@@ -286,8 +287,9 @@ final class Signs {
      */
     private Optional<Finding> otherUrls() {
         List<ClusterMember> members = situation.table().members();
-        boolean isOther = !own.listedUrls.isEmpty()
-                && own.addresses.findSelf(own.config, members).isEmpty();
+        boolean isMeant = own.listedUrls.isEmpty() || own.config.storage().forcesNewCluster();
+        boolean isOther =
+                !isMeant && own.addresses.findSelf(own.config, members).isEmpty();
         return when(isOther, "", String.join(",", members.getFirst().peerUrls()));
     }
 
@@ -311,16 +313,17 @@ final class Signs {
 
     /**
      * The operator has started or restored each member with a list of only itself. A member asks before it leads, so
-     * one that serves already stops only for another that does.
+     * one that serves already stops only for another that does, and after an order only for one that has an order too.
      */
     private boolean isLoneStore(Answer cluster) {
         ClusterMember only = cluster.members.getFirst();
         LogPosition other = cluster.sender.position();
         boolean isListed = isInFlags(cluster)
                 && (!only.hasStarted() || own.flags.initialMembers().containsKey(only.name()));
+        boolean isEqual = cluster.restoreId != 0 || !own.files.began(Origin.RESTORED);
         boolean counts = other != null
                 && other.lastWriteIndex() > 0
-                && (other.wasLeader() || !position().wasLeader());
+                && (!position().wasLeader() || (other.wasLeader() && isEqual));
         return cluster.members.size() == 1 && cluster.hasOwnToken() && isListed && counts;
     }
 
@@ -344,7 +347,7 @@ final class Signs {
         return isPeer(cluster) && (situation.position() == null || cluster.sender.isNewerThan(position()));
     }
 
-    /** A copy drops no write while its original runs, and a member without peers drops none. What it has found stands. */
+    /** A copy drops no write while its original runs, and a member without peers drops none. A finding stands. */
     private Optional<Finding> laterBackup() {
         boolean isCopy = clusters.stream().anyMatch(each -> each.isOwn() && !isPeer(each));
         if (own.files.record() == null || own.files.isEmpty() || own.peerUrls().isEmpty() || isCopy) {

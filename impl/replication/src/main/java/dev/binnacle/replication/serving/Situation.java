@@ -18,7 +18,6 @@ import dev.binnacle.statemachine.members.MemberTable;
 import java.net.URI;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -38,8 +37,6 @@ public record Situation(
         @Nullable DataLostException loss) {
     /** The members of its list may be gone for good, so a lone member asks them only in every so many rounds. */
     private static final int ROUNDS_PER_LIST = 4;
-
-    private static final Set<Stake> ASKING_ALONE = EnumSet.range(Stake.UNUSED, Stake.CONFIRMED);
 
     public static Situation of(Own own, Stake stake) {
         return new Situation(own, stake, orderOf(own), null, MemberTable.EMPTY, null);
@@ -113,7 +110,7 @@ public record Situation(
     }
 
     boolean isAlone() {
-        return ASKING_ALONE.contains(stake);
+        return EnumSet.range(Stake.UNUSED, Stake.CONFIRMED).contains(stake);
     }
 
     /** Whether it waits with data for a rescue. */

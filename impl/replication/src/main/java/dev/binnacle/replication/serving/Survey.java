@@ -70,9 +70,9 @@ public final class Survey {
         }
     }
 
-    /** More rounds follow until {@link #close}. A member that serves forgets those who have stopped calling. */
+    /** More rounds follow until {@link #close}. A member that serves forgets the callers that it has heard out. */
     public void beginRound() {
-        answers.beginRound(!isServing);
+        answers.beginRound(!isServing || !answers.isComplete());
         asked.clear();
         add(situation.get().urlsToAsk(answers.roundCount));
         askAll(answers.roundCount);

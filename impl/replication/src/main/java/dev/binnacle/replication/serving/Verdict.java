@@ -130,7 +130,7 @@ public final class Verdict {
     }
 
     /**
-     * What the member tells its peers while it waits, if anything. Beside other data, or with data that awaits a rescue,
+     * What the member tells its peers while it waits, if anything. Beside other data, or while a rescue is due,
      * it names no data dir, so that no peer with auto founds a cluster either.
      */
     public Optional<Sender> answerToPeers() {

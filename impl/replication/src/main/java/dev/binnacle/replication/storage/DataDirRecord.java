@@ -68,9 +68,9 @@ public record DataDirRecord(
         RESTORED_AT,
         /** The peer URL of a member whose cluster has stopped this lone member. */
         RIVAL,
-        /** {@code --force-new-cluster} has acted, and every run since has had it, so it may be a leftover. */
-        FORCE_FLAG,
-        /** Such a flag has made this cluster of one, or its former cluster has run since. */
+        /** These files have run without {@code --force-new-cluster}, so that flag is no leftover. */
+        UNFLAGGED,
+        /** A leftover flag may have made this cluster of one, or its former cluster has run since. */
         DOUBTED,
         /** This member was the survivor of the rescue that has made these files. */
         RESCUED
@@ -118,11 +118,6 @@ public record DataDirRecord(
         return new DataDirRecord(id, generation, origin, restoreId, stage, formerId, dataDirs, peerUrls, notes);
     }
 
-    /** The data dirs of the other members, and this one under {@code memberId}. */
-    public Map<Long, KnownDataDir> allDataDirs(long memberId) {
-        return withPeer(memberId, new KnownDataDir(generation, id)).peers;
-    }
-
     public DataDirRecord withPeerUrls(List<URI> urls) {
         return new DataDirRecord(id, generation, origin, restoreId, stage, formerId, peers, urls, notes);
     }
@@ -134,6 +129,15 @@ public record DataDirRecord(
     /** 0 if it is unknown. */
     public long restoredAtMs() {
         return Long.parseLong(notes.getOrDefault(Note.RESTORED_AT, "0"));
+    }
+
+    /** Whether {@code --force-new-cluster} may have stayed since it made these files, or those before a healing. */
+    boolean mayHaveOldFlag() {
+        return (origin == Origin.RESTORED || generation > 0) && !has(Note.UNFLAGGED);
+    }
+
+    public DataDirRecord afterRun(boolean hasFlag) {
+        return mayHaveOldFlag() && !hasFlag ? with(Note.UNFLAGGED, true) : this;
     }
 
     public boolean has(Note note) {
@@ -159,22 +163,19 @@ public record DataDirRecord(
     }
 
     public byte[] encode() {
-        List<String> lines =
-                new ArrayList<>(List.of(FIRST_WORDS + VERSION, "id " + hex(id), "generation " + generation));
-        lines.addAll(List.of("origin " + wordOf(origin), "history " + hex(restoreId), "stage " + wordOf(stage)));
-        lines.add("former-id " + hex(formerId));
+        String head = FIRST_WORDS + "%d\nid %x\ngeneration %d\norigin %s\nhistory %x\nstage %s\nformer-id %x";
+        List<String> lines = new ArrayList<>();
+        lines.add(String.format(
+                Locale.ROOT, head, VERSION, id, generation, wordOf(origin), restoreId, wordOf(stage), formerId));
         notes.forEach((note, word) -> lines.add(wordOf(note) + " " + word));
-        peers.forEach((peer, known) -> lines.add("peer " + hex(peer) + " " + known.generation + " " + hex(known.id)));
+        peers.forEach((peer, known) ->
+                lines.add(String.format(Locale.ROOT, "peer %x %d %x", peer, known.generation, known.id)));
         peerUrls.forEach(url -> lines.add("url " + url));
         return ChecksummedText.encode(String.join("\n", lines) + "\n");
     }
 
     private static String wordOf(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    }
-
-    private static String hex(long number) {
-        return Long.toHexString(number);
     }
 
     /**
@@ -222,7 +223,7 @@ public record DataDirRecord(
                 notes));
     }
 
-    private static long hex(String digits) {
+    static long hex(String digits) {
         return Long.parseUnsignedLong(digits, 16);
     }
 

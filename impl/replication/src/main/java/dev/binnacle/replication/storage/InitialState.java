@@ -52,7 +52,7 @@ public record InitialState(
         return DataDirRecord.urlsOfOthers(members, identity.memberId());
     }
 
-    /** The first entries count as committed, because all members start with the same flags and so with the same entries. */
+    /** The first entries count as committed, because members with the same flags have the same ones. */
     public HardState hardState() {
         return entries.isEmpty() ? HardState.INITIAL : new HardState(1, HardState.NONE, entries.size());
     }

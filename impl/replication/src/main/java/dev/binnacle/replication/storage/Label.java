@@ -40,7 +40,6 @@ public record Label(long dataDirId, long restoreId) {
         return ChecksummedText.decode(bytes)
                 .map(TEXT::matcher)
                 .filter(Matcher::matches)
-                .map(text -> new Label(
-                        Long.parseUnsignedLong(text.group(1), 16), Long.parseUnsignedLong(text.group(2), 16)));
+                .map(text -> new Label(DataDirRecord.hex(text.group(1)), DataDirRecord.hex(text.group(2))));
     }
 }

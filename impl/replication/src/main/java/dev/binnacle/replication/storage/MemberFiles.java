@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** The data dir of a member. Log and database throw their own exceptions; see {@link MemberStorage}. */
 public interface MemberFiles<D extends DurableState> {
-    /** The {@link DataDirRecord}, the lineage of the compacted entries, and the two parts that carry a {@link Label}. */
+    /** The {@link DataDirRecord}, the lineage of the compacted entries, and the two parts with a {@link Label}. */
     enum Part {
         RECORD,
         LINEAGE,

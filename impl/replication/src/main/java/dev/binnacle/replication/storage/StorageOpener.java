@@ -267,9 +267,7 @@ public final class StorageOpener<D extends DurableState> {
      */
     public MemberStorage<D> prepareRun(MemberStorage<D> storage, long rescuedAtMs, long term) throws IOException {
         DataDirRecord found = storage.dataDir();
-        boolean hasFlag = found.has(Note.FORCE_FLAG) && config.storage().forcesNewCluster();
-        long restoredAtMs = rescuedAtMs != 0 && found.restoreId() != 0 ? rescuedAtMs : found.restoredAtMs();
-        DataDirRecord record = found.with(Note.FORCE_FLAG, hasFlag).restoredAt(restoredAtMs);
+        DataDirRecord record = rescuedAtMs != 0 && found.restoreId() != 0 ? found.restoredAt(rescuedAtMs) : found;
         HardState state = storage.recovered().hardState();
         try {
             update(found, record);
@@ -329,8 +327,7 @@ public final class StorageOpener<D extends DurableState> {
         boolean isDoubted = former.has(Note.DOUBTED) || !former.peerUrls().isEmpty();
         return DataDirRecord.create(random, former.generation(), Origin.RESTORED, List.of())
                 .withRestoreId(random.nextLong() | 1)
-                .with(Note.FORCE_FLAG, true)
-                .with(Note.DOUBTED, isDoubted && former.has(Note.FORCE_FLAG))
+                .with(Note.DOUBTED, isDoubted && former.mayHaveOldFlag())
                 .with(Note.RESCUED, former.has(Note.RESCUED) && former.peers().isEmpty())
                 .withStage(Stage.LABELLING, former.id());
     }

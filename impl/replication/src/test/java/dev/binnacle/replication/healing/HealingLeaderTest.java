@@ -250,7 +250,7 @@ class HealingLeaderTest {
 
     @Test
     void the_urls_of_the_other_members_are_stored_in_the_data_dir() {
-        admission.recordMembers(1, Members.voters(1, 2, 3));
+        admission.recordRun(1, Members.voters(1, 2, 3), false);
         node.clock.settle();
 
         assertThat(admission.record().peerUrls()).containsExactly(Members.peerUrl(2), Members.peerUrl(3));

@@ -185,8 +185,8 @@ class PeerHistoriesTest {
     void the_urls_of_the_peers_are_written_only_when_they_change() {
         PeerAdmission admission = admission(Origin.EMPTY, 0, 0);
 
-        admission.recordMembers(1, Members.voters(1, 2));
-        admission.recordMembers(1, Members.voters(1, 2));
+        admission.recordRun(1, Members.voters(1, 2), false);
+        admission.recordRun(1, Members.voters(1, 2), false);
 
         assertThat(written).singleElement().isEqualTo(admission.record().encode());
     }

@@ -31,7 +31,6 @@ import dev.binnacle.replication.storage.Label;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.wal.format.WalIdentity;
 import java.io.IOException;
-import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -58,7 +57,7 @@ class FoundingTest {
     private Optional<String> otherData = Optional.empty();
     private Optional<String> ofBackup = Optional.empty();
     private boolean isBackupOff;
-    private List<URI> witnesses = List.of();
+    private final Callers callers = new Callers();
     private Findings files = findings(StartRules.RecordState.ABSENT, StartRules.PartState.ABSENT, /* record= */ null);
 
     private static Settings among(long... ids) {
@@ -99,8 +98,7 @@ class FoundingTest {
         CompletableFuture<InitialState> state = new CompletableFuture<>();
         try {
             Situation situation = Situation.withoutEntries(new Own(config, files, addresses, data, clock));
-            Callers callers = new Callers();
-            callers.add(witnesses);
+
             Survey survey =
                     new Survey(() -> situation, callers, () -> transport, worker, verdict -> act(verdict, state));
             var _ = state.whenComplete((found, failure) -> survey.close());
@@ -252,7 +250,7 @@ class FoundingTest {
 
     @Test
     void a_member_that_lists_only_itself_waits_for_the_cluster_that_has_called_it() {
-        witnesses = List.of(Members.peerUrl(2));
+        callers.add(List.of(Members.peerUrl(2)));
         CompletableFuture<InitialState> state = start(among(1));
 
         answer();

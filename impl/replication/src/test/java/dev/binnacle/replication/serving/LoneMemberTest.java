@@ -27,6 +27,7 @@ import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.members.MemberTable;
 import dev.binnacle.wal.format.WalIdentity;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -208,5 +209,37 @@ class LoneMemberTest {
         clock.settle();
 
         assertThat(verdict).isCompletedWithValueMatching(found -> found.action() == Action.STOP);
+    }
+
+    @Test
+    void a_round_that_interrupts_another_still_asks_the_caller_of_that_one() {
+        FakeTransport transport = new FakeTransport(clock);
+        List<Action> actions = new ArrayList<>();
+        Worker worker = new Worker(new ManualExecutor(clock), failure -> {});
+        Survey survey =
+                new Survey(this::member, callers, () -> transport, worker, found -> actions.add(found.action()));
+        survey.beginRound();
+        callers.add(List.of(Members.peerUrl(2)));
+        clock.advanceMs(250);
+
+        survey.beginRound();
+
+        assertThat(actions).as("only that of the first round").containsExactly(Action.SERVE);
+        assertThat(transport.takeRequests())
+                .map(SentRequest::receiver)
+                .containsExactly(Members.peerUrl(2), Members.peerUrl(2));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, STOP", "true, SERVE"})
+    void a_restored_member_that_serves_does_not_stop_for_a_store_that_has_begun_empty(boolean leads, Action expected) {
+        settings = new Settings().initialCluster(1, 2);
+        record = recordOf(Origin.RESTORED);
+        isLeader = leads;
+        var sender = new Sender(
+                2, ClusterIds.ofToken("token"), Map.of(), new LogPosition(8, 0, Lineage.UNKNOWN, 5, 0, true));
+        answers.replies.put(Members.peerUrl(2), new ClusterMembers(8, Members.voters(2), 0, sender));
+
+        assertThat(action()).isEqualTo(expected);
     }
 }
