@@ -54,6 +54,12 @@ public final class FakeDatabase extends FakeState implements DurableBackend, For
     }
 
     @Override
+    public long contentHash() {
+        onScan.run();
+        return DurableBackend.super.contentHash();
+    }
+
+    @Override
     public <V extends PartVisitor> void scanInParts(long throughMain, Supplier<V> visitors, Consumer<V> inOrder) {
         onScan.run();
         contents.scanInParts(throughMain, visitors, inOrder);
