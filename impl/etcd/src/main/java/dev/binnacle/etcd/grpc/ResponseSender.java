@@ -22,7 +22,10 @@ final class ResponseSender implements StreamOutput.WriteListener {
     /** The objects of a message that waits, beside its bytes. */
     private static final int MESSAGE_HEAP_BYTES = 128;
 
-    /** A small message is an array. It takes less time to encode or to compress than the request took to decode. */
+    /** Up to this size, a new array costs less than a buffer of the pool. */
+    private static final int ARRAY_BYTES_MAX = 512;
+
+    /** A small message takes less time to copy or to compress than the request took to decode. */
     private static final int SMALL_BYTES_MAX = 8 << 10;
 
     /** With Netty's default, a part would take four system calls, and wake the client as often. */
@@ -76,9 +79,7 @@ final class ResponseSender implements StreamOutput.WriteListener {
     private ByteBuf encode(MessageLite message) {
         int sizeBytes = message.getSerializedSize();
         int totalBytes = TransportCall.PREFIX_BYTES + sizeBytes;
-        ByteBuf data = sizeBytes <= SMALL_BYTES_MAX
-                ? Unpooled.wrappedBuffer(new byte[totalBytes]).clear()
-                : connection.http2.context().alloc().ioBuffer(totalBytes);
+        ByteBuf data = allocate(totalBytes);
         try {
             CodedOutputStream target = CodedOutputStream.newInstance(
                     data.writeByte(0).writeInt(sizeBytes).nioBuffer(TransportCall.PREFIX_BYTES, sizeBytes));
@@ -96,20 +97,26 @@ final class ResponseSender implements StreamOutput.WriteListener {
         for (byte[] field : fields) {
             sizeBytes += field.length;
         }
-        boolean isCopied = sizeBytes <= SMALL_BYTES_MAX;
-        ByteBuffer start = ByteBuffer.allocate(TransportCall.PREFIX_BYTES + (isCopied ? sizeBytes : 0))
-                .put((byte) 0)
-                .putInt(sizeBytes);
-        if (isCopied) {
-            for (byte[] field : fields) {
-                start.put(field);
-            }
-            send(Unpooled.wrappedBuffer(start.array()));
+        if (sizeBytes <= SMALL_BYTES_MAX) {
+            ByteBuf data = allocate(TransportCall.PREFIX_BYTES + sizeBytes)
+                    .writeByte(0)
+                    .writeInt(sizeBytes);
+            fields.forEach(data::writeBytes);
+            send(data);
         } else {
-            byte[][] arrays =
-                    Stream.concat(Stream.of(start.array()), fields.stream()).toArray(byte[][]::new);
-            send(Unpooled.wrappedBuffer(arrays));
+            byte[] prefix = ByteBuffer.allocate(TransportCall.PREFIX_BYTES)
+                    .put((byte) 0)
+                    .putInt(sizeBytes)
+                    .array();
+            send(Unpooled.wrappedBuffer(
+                    Stream.concat(Stream.of(prefix), fields.stream()).toArray(byte[][]::new)));
         }
+    }
+
+    private ByteBuf allocate(int sizeBytes) {
+        return sizeBytes <= ARRAY_BYTES_MAX
+                ? Unpooled.wrappedBuffer(new byte[sizeBytes]).clear()
+                : connection.http2.context().alloc().ioBuffer(sizeBytes);
     }
 
     private void send(ByteBuf message) {
