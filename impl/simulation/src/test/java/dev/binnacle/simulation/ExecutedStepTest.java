@@ -53,7 +53,7 @@ class ExecutedStepTest {
                 .map(Class::getSimpleName)
                 .toList();
 
-        compareStepsThatNoRunHas();
+        compareStepsThatFewRunsHave();
         for (int run = 1; run <= SEED_COUNT_MAX && !comparedKinds.containsAll(kinds); run++) {
             compareRun(Seeds.of(run));
         }
@@ -77,8 +77,8 @@ class ExecutedStepTest {
         return RaftCore.start(config, HardState.INITIAL, snapshot, List.of(), 0);
     }
 
-    /** A leader gets a forwarded change, and a follower cannot restore a snapshot. */
-    private void compareStepsThatNoRunHas() {
+    /** A leader gets a forwarded change, and a follower cannot store or restore a snapshot. */
+    private void compareStepsThatFewRunsHave() {
         var header = new Message.Header(1, 2, 1);
         var change = new ConfigurationChange(ConfigurationChange.Kind.ADD_LEARNER, 2, new byte[0]);
         Stream.of(
@@ -93,6 +93,11 @@ class ExecutedStepTest {
                         new Input.Persisted(1),
                         new Input.SnapshotChunkStored(meta, 3),
                         new Input.SnapshotRestoreFailed(meta))
+                .forEach(comparing(() -> newCore(List.of(1L, 2L))));
+        Stream.of(
+                        new Input.Received(new Message.SnapshotChunk(header, meta, 0, new byte[3], false)),
+                        new Input.Persisted(1),
+                        new Input.SnapshotStoreFailed(meta))
                 .forEach(comparing(() -> newCore(List.of(1L, 2L))));
     }
 

@@ -252,13 +252,17 @@ final class MaintenanceSteps {
         status(at);
     }
 
-    /** The leader finds a value that differs on a follower. The value is repaired before any other check sees it. */
-    void corruptFollower(SimulationRandom random) {
+    /**
+     * The leader finds a value that differs on a follower. The watches get the value before it changes, and it is
+     * repaired before any other check sees it.
+     */
+    void corruptFollower(SimulationRandom random, WatchSteps watches) {
         ClientSession.Endpoint at = session.rootAt(random);
         if (session.leader().equals(Optional.of(at.machine()))) {
             return;
         }
         new KeyValueSteps(session, model).put(at, "/corrupted", "x", 0);
+        watches.check();
         MachineAccess follower = new MachineAccess(at.machine());
         long index = session.state().appliedIndex();
         follower.flipBitOfValue(model.keySpace().revision());

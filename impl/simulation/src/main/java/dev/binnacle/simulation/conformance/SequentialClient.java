@@ -101,7 +101,7 @@ public final class SequentialClient {
             case ALARM -> maintenance.withAlarm(random, () -> callDuringAlarm(random));
             case QUOTA -> restarts.exceedQuota(random);
             case AUTO_COMPACTION -> restarts.compactByAge(random);
-            case CORRUPTION -> maintenance.corruptFollower(random);
+            case CORRUPTION -> maintenance.corruptFollower(random, watches);
             case LARGE_VALUES -> watches.deleteLargeValues(random);
             case PERMISSIONS -> new AuthSteps(session, model).callWithOnePermission(random);
             case MANY_WATCHES -> watches.watchManyRanges(random);
