@@ -15,6 +15,7 @@ import dev.binnacle.statemachine.file.DirectoryTree;
 import dev.binnacle.statemachine.file.DurableFiles;
 import dev.binnacle.statemachine.file.Mounts;
 import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberCodec;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.mvcc.KeySpace;
@@ -90,13 +91,15 @@ public final class EtcdReturn {
         }
 
         private static WalEntry translate(Entry entry, View view) throws StartException {
-            if (entry.kind() == EntryKind.CONFIGURATION) {
+            byte[] proposal = ProposalHeader.proposalIn(entry);
+            if (entry.kind() == EntryKind.CONFIGURATION
+                    || MemberCodec.isMemberCommand(proposal, ProposalHeader.SIZE_BYTES)) {
                 throw undecidedWrites();
             }
             WalEntry.Builder translated =
                     WalEntry.newBuilder().setIndex(entry.index()).setTerm(entry.term());
-            if (entry.payload().length > 0) {
-                Command command = CommandCodec.decode(entry.payload(), ProposalHeader.SIZE_BYTES);
+            if (proposal.length > 0) {
+                Command command = CommandCodec.decode(proposal, ProposalHeader.SIZE_BYTES);
                 translated.setData(
                         CommandTranslator.translate(command, view.authState()).orElseThrow(RaftState::undecidedWrites));
             }

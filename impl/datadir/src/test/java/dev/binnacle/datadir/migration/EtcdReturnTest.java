@@ -12,6 +12,7 @@ import dev.binnacle.datadir.disk.StoppedMember;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.ServerIds;
+import dev.binnacle.replication.lineage.LeaderMark;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.DataDirRecord.Stage;
@@ -19,6 +20,7 @@ import dev.binnacle.replication.storage.Label;
 import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.replication.storage.ProposalHeader;
 import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.statemachine.members.MemberCodec;
 import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.store.Alarm;
 import dev.binnacle.store.KeyRange;
@@ -43,6 +45,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,11 +99,19 @@ class EtcdReturnTest {
     }
 
     private void appendUncommitted(Command... commands) throws Exception {
+        Stream<byte[]> payloads = Stream.of(commands).map(CommandCodec::encode).map(EtcdReturnTest::proposalOf);
+        appendUncommitted(EntryKind.COMMAND, payloads.toList());
+    }
+
+    private static byte[] proposalOf(byte[] command) {
+        return ProposalHeader.prepend(ProposalHeader.NO_PROPOSER, 0, command);
+    }
+
+    private void appendUncommitted(EntryKind kind, List<byte[]> payloads) throws Exception {
         MemberStorage<DurableBackend> storage = etcd.open();
-        for (Command command : commands) {
-            byte[] payload = ProposalHeader.prepend(ProposalHeader.NO_PROPOSER, 0, CommandCodec.encode(command));
+        for (byte[] payload : payloads) {
             lastIndex++;
-            storage.wal().append(null, List.of(new Entry(lastIndex, term, EntryKind.COMMAND, payload)));
+            storage.wal().append(null, List.of(new Entry(lastIndex, term, kind, payload)));
         }
         storage.wal().force();
         storage.close();
@@ -248,6 +259,23 @@ class EtcdReturnTest {
         returnToEtcd();
 
         assertThat(openAndClose().recovered().entries()).map(Entry::kind).containsExactly(EntryKind.NOOP);
+    }
+
+    @Test
+    void the_undecided_first_entry_of_a_leader_stays_in_the_log_without_its_mark() throws Exception {
+        appendUncommitted(EntryKind.NOOP, List.of(LeaderMark.payloadOf(7)));
+
+        returnToEtcd();
+
+        assertThat(openAndClose().recovered().entries()).map(Entry::kind).containsExactly(EntryKind.NOOP);
+    }
+
+    @Test
+    void an_undecided_publication_of_a_member_is_refused() throws Exception {
+        var publication = new MemberCommand.PublishMember(OTHER_ID, "m2", List.of());
+        appendUncommitted(EntryKind.COMMAND, List.of(proposalOf(MemberCodec.encode(publication))));
+
+        assertThatThrownBy(this::returnToEtcd).hasMessageContaining("start Binnacle on all members");
     }
 
     @Test
