@@ -93,10 +93,10 @@ public sealed interface Message {
      */
     record AppendReply(Header header, boolean isAccepted, long index, long hintIndex, long hintTerm, long readRound)
             implements Message {
-        /** The sender has received more than its disk has confirmed. Older releases neither send nor read this. */
+        /** The sender has received more than its disk has confirmed. */
         public static final long WAITING_FOR_DISK = 1;
 
-        /** The sender has forwarded proposals, and no entry has followed. Older releases neither send nor read this. */
+        /** The sender has forwarded proposals, and no entry has followed. */
         public static final long PROPOSALS_WAIT = 1;
 
         public boolean hasWaitingProposals() {

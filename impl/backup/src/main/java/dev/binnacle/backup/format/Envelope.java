@@ -33,9 +33,6 @@ final class Envelope {
     private static final long MAGIC = 0x42494E4E_424B5550L; // BINNBKUP
     private static final byte VERSION = 2;
 
-    /** Members of earlier releases read the descriptions of timelines during an upgrade, so these keep format 1. */
-    private static final byte VERSION_OF_NOTES = 1;
-
     /** In place of the size of the content: the payload is a sequence of {@code size:4 | file}. */
     private static final int MERGED = -1;
 
@@ -47,22 +44,22 @@ final class Envelope {
 
     private Envelope() {}
 
-    /** Seals a file that has no secret, and the same content in all formats. */
+    /** Seals a file that has no secret. */
     static byte[] sealNote(String name, ByteBuffer content) {
-        return seal(VERSION_OF_NOTES, name, content, BackupKey.NONE, new byte[0]);
+        return seal(name, content, BackupKey.NONE, new byte[0]);
     }
 
     /** @param content backed by an array */
     static byte[] seal(String name, ByteBuffer content, BackupKey key, RandomGenerator random) {
         byte[] salt = new byte[key.encrypts() ? SALT_BYTES : 0];
         random.nextBytes(salt);
-        return seal(VERSION, name, content, key, salt);
+        return seal(name, content, key, salt);
     }
 
-    private static ByteBuffer putHeader(byte[] file, byte version, byte[] name, int contentBytes, byte[] salt) {
+    private static ByteBuffer putHeader(byte[] file, byte[] name, int contentBytes, byte[] salt) {
         return ByteBuffer.wrap(file)
                 .putLong(MAGIC)
-                .put(version)
+                .put(VERSION)
                 .putShort((short) name.length)
                 .put(name)
                 .putInt(contentBytes)
@@ -70,13 +67,13 @@ final class Envelope {
                 .put(salt);
     }
 
-    private static byte[] seal(byte version, String name, ByteBuffer content, BackupKey key, byte[] salt) {
+    private static byte[] seal(String name, ByteBuffer content, BackupKey key, byte[] salt) {
         byte[] nameBytes = name.getBytes(UTF_8);
         int headerBytes = FIXED_BYTES + nameBytes.length + salt.length;
         ZstdJavaCompressor compressor = new ZstdJavaCompressor();
         int payloadBytesMax = compressor.maxCompressedLength(content.remaining());
         byte[] file = new byte[headerBytes + payloadBytesMax + TAG_BYTES + Integer.BYTES];
-        putHeader(file, version, nameBytes, content.remaining(), salt);
+        putHeader(file, nameBytes, content.remaining(), salt);
         int end = headerBytes
                 + compressor.compress(
                         content.array(),
@@ -102,7 +99,7 @@ final class Envelope {
         int payloadBytes =
                 files.stream().mapToInt(each -> Integer.BYTES + each.length).sum();
         byte[] file = new byte[FIXED_BYTES + nameBytes.length + payloadBytes + Integer.BYTES];
-        ByteBuffer bytes = putHeader(file, VERSION, nameBytes, MERGED, new byte[0]);
+        ByteBuffer bytes = putHeader(file, nameBytes, MERGED, new byte[0]);
         files.forEach(each -> bytes.putInt(each.length).put(each));
         bytes.putInt(checksum(file, bytes.position()));
         return file;

@@ -55,12 +55,12 @@ class EnvelopeTest {
     }
 
     @Test
-    void a_file_has_the_header_of_format_2_and_a_note_that_of_format_1() {
+    void a_file_and_a_note_have_the_header_of_format_2() {
         String magic = HexFormat.of().formatHex("BINNBKUP".getBytes(UTF_8));
 
         assertThat(HexFormat.of().formatHex(seal("a", KEY))).startsWith(magic + "020001610000000710");
         assertThat(HexFormat.of().formatHex(Envelope.sealNote("a", ByteBuffer.wrap(CONTENT))))
-                .startsWith(magic + "010001610000000700");
+                .startsWith(magic + "020001610000000700");
     }
 
     @Test

@@ -114,7 +114,7 @@ final class EndpointReader implements AutoCloseable {
                 .thenCombine(holderNames(timeoutMs), EndpointReader::withSeries);
     }
 
-    /** Empty for etcd, for earlier builds, and without the role root. */
+    /** Empty for etcd, and without the role root. */
     private CompletableFuture<List<Series>> holderNames(int timeoutMs) {
         return loggedIn.thenCompose(calls -> TrialClient.firstResponse(
                         calls, ClientUsage.HOLDERS_METHOD, Empty.getDefaultInstance(), timeoutMs))

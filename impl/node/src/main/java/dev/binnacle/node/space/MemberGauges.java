@@ -76,7 +76,7 @@ final class MemberGauges implements SpaceLimits.Gauges {
         return connected.stream().filter(id -> !peersWithLowDisk.contains(id)).count() > voters.size() / 2;
     }
 
-    /** Members of earlier releases refuse the request, and count as having space. */
+    /** A member that does not answer counts as having space. */
     private void ask(long peerId) {
         peers.request(peerId, HAS_DISK_SPACE, true, (answer, failure) -> {
             if (answer != null && answer == 0) {

@@ -3,9 +3,6 @@ package dev.binnacle.replication.lineage;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.replication.storage.ProposalHeader;
-import dev.binnacle.statemachine.members.MemberCodec;
-import dev.binnacle.statemachine.members.MemberCommand;
-import java.util.List;
 
 /**
  * The random number that a leader writes into the first entry of its term. After disks have gone back in time, a term
@@ -15,14 +12,11 @@ public final class LeaderMark {
     /** Stands for a first entry without a mark: that of a founding, of etcd, or of an earlier release. */
     static final long NONE = 2;
 
-    /** Earlier releases apply the payload. It publishes the member 0, which does not exist, and so changes nothing. */
-    private static final byte[] NO_CHANGE = MemberCodec.encode(new MemberCommand.PublishMember(0, "", List.of()));
-
     private LeaderMark() {}
 
     /** @param random differs at each start of a member */
     public static byte[] payloadOf(long random) {
-        return ProposalHeader.prepend(ProposalHeader.NO_PROPOSER, random | 1, NO_CHANGE);
+        return ProposalHeader.prepend(ProposalHeader.NO_PROPOSER, random | 1, new byte[0]);
     }
 
     static long of(Entry first) {

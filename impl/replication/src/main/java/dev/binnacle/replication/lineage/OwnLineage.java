@@ -169,14 +169,9 @@ public final class OwnLineage {
                 : CompletableFuture.supplyAsync(() -> file.has(term) || file.save(committed()), fileWorker);
     }
 
-    /**
-     * Runs on the worker for files, before a snapshot replaces the log. Returns whether it may.
-     *
-     * @param ofLeader unknown if the leader runs an earlier release
-     */
+    /** Runs on the worker for files, before a snapshot replaces the log. Returns whether it may. */
     public boolean saveForSnapshot(SnapshotMeta snapshot, Lineage ofLeader) {
-        Lineage known = ofLeader.spans().isEmpty() ? committed() : ofLeader;
-        ofIncomingSnapshot = known.ofSnapshot(snapshot.index(), snapshot.term());
+        ofIncomingSnapshot = ofLeader.ofSnapshot(snapshot.index(), snapshot.term());
         return file.save(ofIncomingSnapshot);
     }
 }
