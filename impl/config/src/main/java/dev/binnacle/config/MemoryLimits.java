@@ -9,66 +9,56 @@ import dev.binnacle.replication.config.ReplicaLimits;
  *
  * @param queuedCountMax requests that wait for the core, for the store, or in one waiting list; a power of two. Twice
  *     as many proposals may be pending
- * @param pendingSizeBytesMax commands of this member's clients that are not applied yet
  * @param unappliedSizeBytesMax entries of the log that are not applied yet, from the clients of all members
  * @param logSizeBytesMax entries of the log in memory
  * @param inflightSizeBytesMax entries on their way to one follower
  * @param writeBufferSizeBytesMax applied writes that the database has not committed yet
  * @param responseSizeBytesMax what one response holds in memory: of a large one, only the positions of its keys
+ * @param responsePartSizeBytes a response that is larger is read and sent in parts of this size
  * @param ringSizeBytes the ring buffer to the log, outside the heap; a power of two
  */
 public record MemoryLimits(
         int queuedCountMax,
-        long pendingSizeBytesMax,
         long unappliedSizeBytesMax,
         long logSizeBytesMax,
         long inflightSizeBytesMax,
         long writeBufferSizeBytesMax,
         long responseSizeBytesMax,
+        long responsePartSizeBytes,
         int ringSizeBytes) {
     private static final int RESPONSES_PER_HEAP = 4;
     private static final int RING_SIZE_BYTES = 2 << 20;
     private static final int QUEUED_COUNT_MAX = 1 << 15;
     private static final long WRITE_BUFFER_BYTES_MAX = 16L << 20;
-    private static final long RESPONSE_PART_BYTES_MAX = 256L << 10;
+    private static final long RESPONSE_PART_BYTES = 256L << 10;
     private static final long UNIT_BYTES_MIN = 4L << 20;
     private static final long UNIT_BYTES_MAX = 64L << 20;
 
     /**
-     * The limits are 2, 4, 2, 1 and 1 sixteenths of the heap, and at most those of a heap of 1 GiB. The write buffer
+     * The limits are 4, 2, 1 and 1 sixteenths of the heap, and at most those of a heap of 1 GiB. The write buffer
      * ends at 16 MiB, because the memory of the database follows it. A response may take a quarter.
      */
     public static MemoryLimits ofHeap(long heapBytes) {
         long unitBytes = Math.max(UNIT_BYTES_MIN, Math.min(heapBytes / 16, UNIT_BYTES_MAX));
         return new MemoryLimits(
                 QUEUED_COUNT_MAX,
-                2 * unitBytes,
                 4 * unitBytes,
                 2 * unitBytes,
                 unitBytes,
                 Math.min(unitBytes, WRITE_BUFFER_BYTES_MAX),
                 heapBytes / RESPONSES_PER_HEAP,
+                RESPONSE_PART_BYTES,
                 RING_SIZE_BYTES);
     }
 
     public ReplicaLimits replica() {
         return new ReplicaLimits(
-                queuedCountMax,
-                pendingSizeBytesMax,
-                unappliedSizeBytesMax,
-                logSizeBytesMax,
-                inflightSizeBytesMax,
-                ringSizeBytes);
+                queuedCountMax, unappliedSizeBytesMax, logSizeBytesMax, inflightSizeBytesMax, ringSizeBytes);
     }
 
     /** Of the index of the keys and the leases. */
     public long indexSizeBytesMax() {
         return Share.indexBytesMax(RESPONSES_PER_HEAP * responseSizeBytesMax);
-    }
-
-    /** A response that is larger is read and sent in parts of this size. */
-    public long responsePartSizeBytes() {
-        return Math.min(RESPONSE_PART_BYTES_MAX, 1 + pendingSizeBytesMax / 32);
     }
 
     /** The database's cache of blocks, outside the heap. The page cache keeps the compressed files behind it. */

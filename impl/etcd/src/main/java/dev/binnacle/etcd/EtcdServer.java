@@ -44,21 +44,6 @@ public final class EtcdServer implements AutoCloseable {
         JsonGateway.warmUp();
     }
 
-    /** Starts with etcd's default authentication settings. */
-    public static EtcdServer start(ServerConfig config, MemberApi member, PrometheusRegistry registry)
-            throws IOException {
-        return start(config, AuthenticationConfig.defaults(), member, registry);
-    }
-
-    /** Starts and accepts calls at once. */
-    public static EtcdServer start(
-            ServerConfig config, AuthenticationConfig authentication, MemberApi member, PrometheusRegistry registry)
-            throws IOException {
-        EtcdServer server = start(config, authentication, MonitoringConfig.DEFAULT, member, registry);
-        server.acceptCalls();
-        return server;
-    }
-
     /**
      * Listens on all configured addresses. Until {@link #acceptCalls} it serves only health checks, metrics and the
      * version, and is not ready.

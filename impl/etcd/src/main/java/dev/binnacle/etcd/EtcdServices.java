@@ -8,6 +8,7 @@ import dev.binnacle.etcd.concurrency.ElectionObserver;
 import dev.binnacle.etcd.concurrency.ElectionService;
 import dev.binnacle.etcd.concurrency.KeyQueue;
 import dev.binnacle.etcd.concurrency.LockService;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.http.HttpService;
 import dev.binnacle.etcd.kv.KvService;
 import dev.binnacle.etcd.kv.LeaseService;
@@ -42,7 +43,6 @@ import dev.binnacle.etcd.watch.WatchSender;
 import dev.binnacle.etcd.watch.WatchService;
 import dev.binnacle.statemachine.metrics.MetricFactory;
 import dev.binnacle.store.command.RequestValidator;
-import io.grpc.ServerServiceDefinition;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -61,7 +61,7 @@ public final class EtcdServices implements AutoCloseable {
     private final PasswordHasher passwordHasher;
     private final PasswordLogin passwordLogin;
     private final MethodFactory methods;
-    private final List<ServerServiceDefinition> definitions;
+    private final List<ServedMethod<?, ?>> definitions;
 
     /** @param metrics registered in {@code registry}, which also receives the other metrics of the services */
     public EtcdServices(
@@ -107,12 +107,16 @@ public final class EtcdServices implements AutoCloseable {
                 member,
                 new RequestMapper(new RequestValidator(limits.txnOpsMax())),
                 new ResponseMapper(member),
-                new CommandRunner(member.replicator(), limits.requestBytesMax(), requestMetrics),
+                new CommandRunner(
+                        member.replicator(),
+                        limits.requestBytesMax(),
+                        requestMetrics,
+                        environment.memory().of(Share.WRITES)),
                 requestMetrics,
                 metricFactory);
     }
 
-    private List<ServerServiceDefinition> createServices(
+    private List<ServedMethod<?, ?>> createServices(
             ServerConfig.ServerLimits limits, ServiceContext context, MethodFactory methods) {
         RangeStreamHandler rangeStreamHandler =
                 new RangeStreamHandler(context, readExecutor, methods.responseMemory(), limits.requestBytesMax());
@@ -123,33 +127,36 @@ public final class EtcdServices implements AutoCloseable {
         WatchResponseMapper watchResponses =
                 new WatchResponseMapper(context.responseMapper(), limits.messageBytesMax());
         WatchMetrics watchMetrics = new WatchMetrics(context.metricFactory());
-        return List.of(
-                new KvService(context, readExecutor, largeResponses, environment.memory())
-                        .definition(methods, rangeStreamHandler),
-                new WatchService(
-                                member,
-                                new WatchSender(watchResponses, largeResponses),
-                                watchMetrics,
-                                environment.memory(),
-                                limits.streamsPerConnectionMax())
-                        .definition(methods),
-                new LeaseService(
-                                context,
-                                readExecutor,
-                                new RequestValidator(limits.txnOpsMax()),
-                                limits.leaseTtlSecondsMin(),
-                                environment.random())
-                        .definition(methods),
-                new ClusterService(context).definition(methods),
-                new MaintenanceService(context, readExecutor).definition(methods),
-                new LockService(context, keyQueue).definition(methods),
-                new ElectionService(context, keyQueue, new ElectionObserver(context, readExecutor)).definition(methods),
-                HealthService.definition(methods),
-                new AuthService(context, passwordHasher).definition(methods, new AuthQueries(context), passwordLogin));
+        return Stream.of(
+                        new KvService(context, readExecutor, largeResponses, environment.memory())
+                                .definition(methods, rangeStreamHandler),
+                        new WatchService(
+                                        member,
+                                        new WatchSender(watchResponses, largeResponses),
+                                        watchMetrics,
+                                        environment.memory(),
+                                        limits.streamsPerConnectionMax())
+                                .definition(methods),
+                        new LeaseService(
+                                        context,
+                                        readExecutor,
+                                        new RequestValidator(limits.txnOpsMax()),
+                                        limits.leaseTtlSecondsMin(),
+                                        environment.random())
+                                .definition(methods),
+                        new ClusterService(context).definition(methods),
+                        new MaintenanceService(context, readExecutor).definition(methods),
+                        new LockService(context, keyQueue).definition(methods),
+                        new ElectionService(context, keyQueue, new ElectionObserver(context, readExecutor))
+                                .definition(methods),
+                        HealthService.definition(methods),
+                        new AuthService(context, passwordHasher)
+                                .definition(methods, new AuthQueries(context), passwordLogin))
+                .flatMap(List::stream)
+                .toList();
     }
 
-    /** Their calls must be {@link dev.binnacle.etcd.grpc.TransportCall}s. */
-    public List<ServerServiceDefinition> definitions() {
+    public List<ServedMethod<?, ?>> definitions() {
         return definitions;
     }
 
@@ -159,8 +166,8 @@ public final class EtcdServices implements AutoCloseable {
     }
 
     /** etcd's services, and the one that only a server with sockets has. */
-    List<ServerServiceDefinition> definitionsWith(ClientUsage usage) {
-        return Stream.concat(definitions.stream(), Stream.of(usage.definition(methods, readExecutor)))
+    List<ServedMethod<?, ?>> definitionsWith(ClientUsage usage) {
+        return Stream.concat(definitions.stream(), usage.definition(methods, readExecutor).stream())
                 .toList();
     }
 

@@ -4,13 +4,13 @@ import dev.binnacle.etcd.ServerConfig.KeepAliveConfig;
 import dev.binnacle.etcd.connection.EventLoopTurns;
 import dev.binnacle.etcd.connection.SocketQueue;
 import dev.binnacle.etcd.grpc.GrpcServices;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.http.HttpService;
 import dev.binnacle.etcd.http.LimitedHttpService;
 import dev.binnacle.etcd.http.Port;
 import dev.binnacle.etcd.http2.Pings;
 import dev.binnacle.etcd.memory.MemoryAccount;
 import dev.binnacle.tls.ConnectionLimiter;
-import io.grpc.ServerServiceDefinition;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -101,7 +101,7 @@ final class Listeners {
 
     /** @param acceptsCalls whether gRPC connections are accepted; until then they wait */
     void listen(
-            List<ServerServiceDefinition> services,
+            List<ServedMethod<?, ?>> services,
             HttpService clientHttp,
             HttpService metricsHttp,
             BooleanSupplier acceptsCalls)

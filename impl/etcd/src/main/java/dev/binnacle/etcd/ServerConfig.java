@@ -28,17 +28,6 @@ public record ServerConfig(
         HttpAccess httpAccess,
         @Nullable SslContext tls) {
 
-    /** etcd's defaults for these client addresses, without TLS. */
-    public static ServerConfig withDefaults(List<URI> clientUrls) {
-        return new ServerConfig(
-                new ListenUrls(clientUrls, List.of(), List.of()),
-                ServerLimits.DEFAULT,
-                KeepAliveConfig.DEFAULT,
-                Duration.ofSeconds(1),
-                HttpAccess.UNRESTRICTED,
-                null);
-    }
-
     /** @throws IOException if the server could not listen on a URL, whatever else runs on the machine */
     public void checkAddresses() throws IOException {
         for (List<URI> urls : List.of(addresses.clientUrls(), addresses.clientHttpUrls(), addresses.metricsUrls())) {
@@ -67,10 +56,6 @@ public record ServerConfig(
             clientUrls = List.copyOf(clientUrls);
             clientHttpUrls = List.copyOf(clientHttpUrls);
             metricsUrls = List.copyOf(metricsUrls);
-        }
-
-        public ListenUrls(List<URI> clientUrls, List<URI> clientHttpUrls, List<URI> metricsUrls) {
-            this(clientUrls, clientHttpUrls, metricsUrls, false);
         }
     }
 
@@ -128,7 +113,6 @@ public record ServerConfig(
      * @param hasGateway whether {@code /v3/} serves the API as JSON
      */
     public record HttpAccess(Set<String> origins, Set<String> hosts, boolean hasGateway) {
-        public static final HttpAccess UNRESTRICTED = new HttpAccess(Set.of("*"), Set.of("*"), true);
 
         public HttpAccess {
             origins = Set.copyOf(origins);

@@ -5,15 +5,12 @@ import dev.binnacle.etcd.http.HttpRequest;
 import dev.binnacle.etcd.http.HttpResponse;
 import dev.binnacle.etcd.http.HttpService;
 import dev.binnacle.etcd.refusal.Refusal;
-import java.nio.charset.StandardCharsets;
+import io.grpc.Status;
 
 /** Rejects JSON calls while the member has not joined its cluster, and passes other requests on. */
 record StartingGateway(HttpService endpoints) implements HttpService {
-    private static final HttpResponse STARTING = HttpResponse.of(
-            503,
-            "application/json",
-            ("{\"code\":14,\"message\":\"" + Refusal.NOT_JOINED.getDescription() + "\"}")
-                    .getBytes(StandardCharsets.UTF_8));
+    private static final HttpResponse STARTING =
+            HttpResponse.error(503, Status.Code.UNAVAILABLE, Refusal.NOT_JOINED.getDescription());
 
     @Override
     public void serve(HttpRequest request, HttpExchange exchange) {

@@ -2,7 +2,9 @@ package dev.binnacle.etcd;
 
 import dev.binnacle.etcd.http.HttpResponse;
 import dev.binnacle.etcd.http.HttpService;
+import dev.binnacle.etcd.monitoring.MonitoringEndpoints;
 import dev.binnacle.etcd.rpc.RpcMetrics;
+import dev.binnacle.statemachine.request.RequestWaits;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.ByteArrayOutputStream;
@@ -23,7 +25,8 @@ public final class WaitingServer implements AutoCloseable {
     /** @param reason one line without quotation marks; any thread */
     public static WaitingServer start(ServerConfig config, Supplier<String> reason, PrometheusRegistry registry)
             throws IOException {
-        Listeners listeners = new Listeners(config, new RpcMetrics(registry).byteCounters(), () -> 0);
+        RpcMetrics metrics = new RpcMetrics(registry, false, Duration.ZERO, _ -> RequestWaits.NONE);
+        Listeners listeners = new Listeners(config, metrics.byteCounters(), () -> 0);
         HttpService endpoints = new StartingGateway(
                 (request, exchange) -> exchange.respond(responseTo(request.path(), reason.get(), registry)));
         try {
@@ -47,9 +50,7 @@ public final class WaitingServer implements AutoCloseable {
     }
 
     private static HttpResponse metrics(PrometheusRegistry registry) {
-        PrometheusTextFormatWriter writer = PrometheusTextFormatWriter.builder()
-                .setIncludeCreatedTimestamps(false)
-                .build();
+        PrometheusTextFormatWriter writer = MonitoringEndpoints.METRICS_FORMAT;
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         try {
             writer.write(text, registry.scrape());

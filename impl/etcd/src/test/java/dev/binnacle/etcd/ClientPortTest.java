@@ -14,6 +14,7 @@ import dev.binnacle.etcd.fixture.RawHttp1Client;
 import dev.binnacle.etcd.fixture.RawHttp2Client;
 import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.monitoring.HealthService;
+import dev.binnacle.etcd.token.AuthenticationConfig;
 import io.grpc.CallOptions;
 import io.grpc.Metadata;
 import io.grpc.stub.ClientCalls;
@@ -212,9 +213,10 @@ class ClientPortTest {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 InMemoryMember member = new InMemoryMember()) {
             ServerConfig config =
-                    ServerConfig.withDefaults(List.of(URI.create("http://127.0.0.1:" + taken.getLocalPort())));
+                    TestServer.withDefaults(List.of(URI.create("http://127.0.0.1:" + taken.getLocalPort())));
 
-            assertThatThrownBy(() -> EtcdServer.start(config, member, new PrometheusRegistry()))
+            assertThatThrownBy(() ->
+                            TestServer.start(config, AuthenticationConfig.defaults(), member, new PrometheusRegistry()))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("cannot listen on http://127.0.0.1:" + taken.getLocalPort())
                     .hasMessageContaining("in use")
@@ -226,9 +228,10 @@ class ClientPortTest {
     void https_without_a_certificate_and_unknown_schemes_are_refused() throws IOException {
         try (InMemoryMember member = new InMemoryMember()) {
             for (String url : List.of("https://127.0.0.1:0", "ftp://127.0.0.1:0")) {
-                ServerConfig config = ServerConfig.withDefaults(List.of(URI.create(url)));
+                ServerConfig config = TestServer.withDefaults(List.of(URI.create(url)));
 
-                assertThatThrownBy(() -> EtcdServer.start(config, member, new PrometheusRegistry()))
+                assertThatThrownBy(() -> TestServer.start(
+                                config, AuthenticationConfig.defaults(), member, new PrometheusRegistry()))
                         .isInstanceOf(IOException.class)
                         .hasMessageContaining("cannot listen on " + url);
             }

@@ -259,7 +259,7 @@ class GatewayTest {
 
     @Test
     void the_gateway_can_be_disabled() throws Exception {
-        ServerConfig defaults = ServerConfig.withDefaults(List.of(TestServer.ANY_PORT));
+        ServerConfig defaults = TestServer.withDefaults(List.of(TestServer.ANY_PORT));
         ServerConfig without = new ServerConfig(
                 defaults.addresses(),
                 defaults.limits(),

@@ -3,6 +3,8 @@ package dev.binnacle.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.etcd.fixture.InMemoryMember;
+import dev.binnacle.etcd.fixture.TestServer;
+import dev.binnacle.etcd.token.AuthenticationConfig;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import io.netty.pkitesting.CertificateBuilder;
@@ -44,7 +46,7 @@ class ListenAddressTest {
     }
 
     private EtcdServer start(@Nullable SslContext tls, URI... urls) throws IOException {
-        ServerConfig defaults = ServerConfig.withDefaults(List.of(urls));
+        ServerConfig defaults = TestServer.withDefaults(List.of(urls));
         ServerConfig config = new ServerConfig(
                 defaults.addresses(),
                 defaults.limits(),
@@ -52,7 +54,7 @@ class ListenAddressTest {
                 defaults.electionTimeout(),
                 defaults.httpAccess(),
                 tls);
-        return EtcdServer.start(config, member, new PrometheusRegistry());
+        return TestServer.start(config, AuthenticationConfig.defaults(), member, new PrometheusRegistry());
     }
 
     @Test

@@ -32,7 +32,7 @@ class StartingServerTest {
 
     StartingServerTest() throws IOException {
         server = EtcdServer.start(
-                ServerConfig.withDefaults(List.of(TestServer.ANY_PORT)),
+                TestServer.withDefaults(List.of(TestServer.ANY_PORT)),
                 AuthenticationConfig.defaults(),
                 MonitoringConfig.DEFAULT,
                 member,

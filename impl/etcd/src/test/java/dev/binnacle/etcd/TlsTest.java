@@ -91,14 +91,14 @@ class TlsTest {
     @BeforeEach
     void start() throws IOException {
         ServerConfig config = new ServerConfig(
-                ServerConfig.withDefaults(List.of(URI.create("https://127.0.0.1:0")))
+                TestServer.withDefaults(List.of(URI.create("https://127.0.0.1:0")))
                         .addresses(),
                 ServerConfig.ServerLimits.DEFAULT,
                 ServerConfig.KeepAliveConfig.DEFAULT,
                 Duration.ofSeconds(1),
-                ServerConfig.HttpAccess.UNRESTRICTED,
+                TestServer.UNRESTRICTED,
                 serverContext);
-        server = EtcdServer.start(
+        server = TestServer.start(
                 config,
                 new AuthenticationConfig(TokenProvider.simple(Duration.ofMinutes(1)), 4, true),
                 member,

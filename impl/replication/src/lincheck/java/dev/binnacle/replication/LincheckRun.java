@@ -56,7 +56,7 @@ public final class LincheckRun {
     public static final class SharedPendingProposals {
         private static final int INITIAL_COUNT = 2;
 
-        private final PendingProposals<?> pendingProposals = new PendingProposals<>(1, 0, 1 << 16, Long.MAX_VALUE);
+        private final PendingProposals<?> pendingProposals = new PendingProposals<>(1, 0, 1 << 16);
 
         public SharedPendingProposals() {
             for (int i = 0; i < INITIAL_COUNT; i++) {
@@ -66,7 +66,7 @@ public final class LincheckRun {
 
         @Operation
         public long register() {
-            return pendingProposals.register((response, failure) -> {}, 0, 1);
+            return pendingProposals.register((response, failure) -> {}, 0);
         }
 
         @Operation

@@ -62,8 +62,7 @@ final class RunAssembly<R> {
         Timers timers = new Timers(clock, workers.apply(Scheduler.TIMERS)::schedule);
         // Sequence numbers start above those of the time before a restart:
         // a member handles less than 2^20 proposals per ms.
-        this.pendingProposals = new PendingProposals<>(
-                identity.memberId(), clock.wallTimeMs() << 20, pendingCountMax, limits.pendingSizeBytesMax());
+        this.pendingProposals = new PendingProposals<>(identity.memberId(), clock.wallTimeMs() << 20, pendingCountMax);
         WalAgent wal = walAgentOf(storage, config, limits, new WalMetrics(registry, clock));
         ApplyAgent<R> applier = new ApplyAgent<>(
                 storage.backend(),

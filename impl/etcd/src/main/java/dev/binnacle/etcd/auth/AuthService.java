@@ -24,7 +24,7 @@ import dev.binnacle.etcd.api.AuthUserGrantRoleRequest;
 import dev.binnacle.etcd.api.AuthUserGrantRoleResponse;
 import dev.binnacle.etcd.api.AuthUserRevokeRoleRequest;
 import dev.binnacle.etcd.api.AuthUserRevokeRoleResponse;
-import dev.binnacle.etcd.api.ResponseHeader;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
 import dev.binnacle.etcd.rpc.MemberApi;
@@ -38,12 +38,10 @@ import dev.binnacle.store.Permission;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
-import io.grpc.ServerServiceDefinition;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * The methods of etcd's Auth service that change users and roles. {@link AuthQueries} and {@link PasswordLogin} handle
@@ -64,51 +62,40 @@ public final class AuthService {
         this.passwordHasher = passwordHasher;
     }
 
-    public ServerServiceDefinition definition(MethodFactory methods, AuthQueries queries, PasswordLogin passwordLogin) {
-        return ServerServiceDefinition.builder(AuthGrpc.SERVICE_NAME)
-                .addMethod(methods.unary(AuthGrpc.getAuthEnableMethod(), this::enable))
-                .addMethod(methods.unary(AuthGrpc.getAuthDisableMethod(), this::disable))
-                .addMethod(methods.unary(AuthGrpc.getAuthStatusMethod(), queries::status))
-                .addMethod(methods.unary(AuthGrpc.getAuthenticateMethod(), passwordLogin::authenticate))
-                .addMethod(methods.unary(AuthGrpc.getUserAddMethod(), this::addUser))
-                .addMethod(methods.unary(AuthGrpc.getUserGetMethod(), queries::getUser))
-                .addMethod(methods.unary(AuthGrpc.getUserListMethod(), queries::listUsers))
-                .addMethod(methods.unary(AuthGrpc.getUserDeleteMethod(), this::deleteUser))
-                .addMethod(methods.unary(AuthGrpc.getUserChangePasswordMethod(), this::changePassword))
-                .addMethod(methods.unary(AuthGrpc.getUserGrantRoleMethod(), this::grantRole))
-                .addMethod(methods.unary(AuthGrpc.getUserRevokeRoleMethod(), this::revokeRole))
-                .addMethod(methods.unary(AuthGrpc.getRoleAddMethod(), this::addRole))
-                .addMethod(methods.unary(AuthGrpc.getRoleGetMethod(), queries::getRole))
-                .addMethod(methods.unary(AuthGrpc.getRoleListMethod(), queries::listRoles))
-                .addMethod(methods.unary(AuthGrpc.getRoleDeleteMethod(), this::deleteRole))
-                .addMethod(methods.unary(AuthGrpc.getRoleGrantPermissionMethod(), this::grantPermission))
-                .addMethod(methods.unary(AuthGrpc.getRoleRevokePermissionMethod(), this::revokePermission))
-                .build();
+    public List<ServedMethod<?, ?>> definition(
+            MethodFactory methods, AuthQueries queries, PasswordLogin passwordLogin) {
+        return List.of(
+                methods.unary(AuthGrpc.getAuthEnableMethod(), this::enable),
+                methods.unary(AuthGrpc.getAuthDisableMethod(), this::disable),
+                methods.unary(AuthGrpc.getAuthStatusMethod(), queries::status),
+                methods.unary(AuthGrpc.getAuthenticateMethod(), passwordLogin::authenticate),
+                methods.unary(AuthGrpc.getUserAddMethod(), this::addUser),
+                methods.unary(AuthGrpc.getUserGetMethod(), queries::getUser),
+                methods.unary(AuthGrpc.getUserListMethod(), queries::listUsers),
+                methods.unary(AuthGrpc.getUserDeleteMethod(), this::deleteUser),
+                methods.unary(AuthGrpc.getUserChangePasswordMethod(), this::changePassword),
+                methods.unary(AuthGrpc.getUserGrantRoleMethod(), this::grantRole),
+                methods.unary(AuthGrpc.getUserRevokeRoleMethod(), this::revokeRole),
+                methods.unary(AuthGrpc.getRoleAddMethod(), this::addRole),
+                methods.unary(AuthGrpc.getRoleGetMethod(), queries::getRole),
+                methods.unary(AuthGrpc.getRoleListMethod(), queries::listRoles),
+                methods.unary(AuthGrpc.getRoleDeleteMethod(), this::deleteRole),
+                methods.unary(AuthGrpc.getRoleGrantPermissionMethod(), this::grantPermission),
+                methods.unary(AuthGrpc.getRoleRevokePermissionMethod(), this::revokePermission));
     }
 
     private void enable(AuthEnableRequest request, UnaryCall<AuthEnableResponse> call) {
-        runCommand(
-                new AuthCommand.Enable(),
-                request,
-                call,
-                header -> AuthEnableResponse.newBuilder().setHeader(header).build());
+        runCommand(new AuthCommand.Enable(), request, call);
     }
 
     private void disable(AuthDisableRequest request, UnaryCall<AuthDisableResponse> call) {
-        runCommand(
-                new AuthCommand.Disable(),
-                request,
-                call,
-                header -> AuthDisableResponse.newBuilder().setHeader(header).build());
+        runCommand(new AuthCommand.Disable(), request, call);
     }
 
     private void addUser(AuthUserAddRequest request, UnaryCall<AuthUserAddResponse> call) {
         boolean hasNoPassword = request.getOptions().getNoPassword();
-        Consumer<byte[]> next = password -> runCommand(
-                new AuthCommand.AddUser(request.getName(), password, hasNoPassword),
-                request,
-                call,
-                header -> AuthUserAddResponse.newBuilder().setHeader(header).build());
+        Consumer<byte[]> next = password ->
+                runCommand(new AuthCommand.AddUser(request.getName(), password, hasNoPassword), request, call);
         if (hasNoPassword) {
             next.accept(NO_PASSWORD);
         } else {
@@ -117,22 +104,13 @@ public final class AuthService {
     }
 
     private void deleteUser(AuthUserDeleteRequest request, UnaryCall<AuthUserDeleteResponse> call) {
-        runCommand(
-                new AuthCommand.DeleteUser(request.getName()),
-                request,
-                call,
-                header -> AuthUserDeleteResponse.newBuilder().setHeader(header).build());
+        runCommand(new AuthCommand.DeleteUser(request.getName()), request, call);
     }
 
     /** The request has a password or, as in etcd, its hash. An empty hash disables logins of the user. */
     private void changePassword(AuthUserChangePasswordRequest request, UnaryCall<AuthUserChangePasswordResponse> call) {
-        Consumer<byte[]> next = password -> runCommand(
-                new AuthCommand.ChangePassword(request.getName(), password),
-                request,
-                call,
-                header -> AuthUserChangePasswordResponse.newBuilder()
-                        .setHeader(header)
-                        .build());
+        Consumer<byte[]> next =
+                password -> runCommand(new AuthCommand.ChangePassword(request.getName(), password), request, call);
         if (!request.getPassword().isEmpty()) {
             hashPassword(request.getName(), request.getPassword(), call, next);
             return;
@@ -145,38 +123,19 @@ public final class AuthService {
     }
 
     private void grantRole(AuthUserGrantRoleRequest request, UnaryCall<AuthUserGrantRoleResponse> call) {
-        runCommand(
-                new AuthCommand.GrantRole(request.getUser(), request.getRole()),
-                request,
-                call,
-                header ->
-                        AuthUserGrantRoleResponse.newBuilder().setHeader(header).build());
+        runCommand(new AuthCommand.GrantRole(request.getUser(), request.getRole()), request, call);
     }
 
     private void revokeRole(AuthUserRevokeRoleRequest request, UnaryCall<AuthUserRevokeRoleResponse> call) {
-        runCommand(
-                new AuthCommand.RevokeRole(request.getName(), request.getRole()),
-                request,
-                call,
-                header -> AuthUserRevokeRoleResponse.newBuilder()
-                        .setHeader(header)
-                        .build());
+        runCommand(new AuthCommand.RevokeRole(request.getName(), request.getRole()), request, call);
     }
 
     private void addRole(AuthRoleAddRequest request, UnaryCall<AuthRoleAddResponse> call) {
-        runCommand(
-                new AuthCommand.AddRole(request.getName()),
-                request,
-                call,
-                header -> AuthRoleAddResponse.newBuilder().setHeader(header).build());
+        runCommand(new AuthCommand.AddRole(request.getName()), request, call);
     }
 
     private void deleteRole(AuthRoleDeleteRequest request, UnaryCall<AuthRoleDeleteResponse> call) {
-        runCommand(
-                new AuthCommand.DeleteRole(request.getRole()),
-                request,
-                call,
-                header -> AuthRoleDeleteResponse.newBuilder().setHeader(header).build());
+        runCommand(new AuthCommand.DeleteRole(request.getRole()), request, call);
     }
 
     private void grantPermission(
@@ -194,13 +153,7 @@ public final class AuthService {
         Permission permission = new Permission(
                 kind,
                 RequestMapper.keys(request.getPerm().getKey(), request.getPerm().getRangeEnd()));
-        runCommand(
-                new AuthCommand.GrantPermission(request.getName(), permission),
-                request,
-                call,
-                header -> AuthRoleGrantPermissionResponse.newBuilder()
-                        .setHeader(header)
-                        .build());
+        runCommand(new AuthCommand.GrantPermission(request.getName(), permission), request, call);
     }
 
     private void revokePermission(
@@ -209,10 +162,7 @@ public final class AuthService {
                 new AuthCommand.RevokePermission(
                         request.getRole(), RequestMapper.keys(request.getKey(), request.getRangeEnd())),
                 request,
-                call,
-                header -> AuthRoleRevokePermissionResponse.newBuilder()
-                        .setHeader(header)
-                        .build());
+                call);
     }
 
     private void hashPassword(String user, String password, UnaryCall<?> call, Consumer<byte[]> next) {
@@ -224,9 +174,8 @@ public final class AuthService {
         passwordHasher.run(call, () -> next.accept(passwordHasher.hash(password, earlierHashes)));
     }
 
-    /** May be called on any thread. */
-    private <R> void runCommand(
-            AuthCommand command, Message request, UnaryCall<R> call, Function<ResponseHeader, R> response) {
+    /** The response has only a header. May be called on any thread. */
+    private <R> void runCommand(AuthCommand command, Message request, UnaryCall<R> call) {
         Command proposed = call.withPrincipal(command);
         commandRunner.run(
                 proposed instanceof Command.Authenticated
@@ -236,6 +185,6 @@ public final class AuthService {
                 request.getSerializedSize(),
                 call.onStoreResult(
                         Result.Done.class,
-                        (revision, done) -> call.send(response.apply(responseMapper.header(revision)))));
+                        (revision, done) -> call.send(responseMapper.onlyHeader(call.method(), revision))));
     }
 }

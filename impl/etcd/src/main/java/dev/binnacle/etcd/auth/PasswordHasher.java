@@ -17,7 +17,6 @@ public final class PasswordHasher implements AutoCloseable {
     public static final int BYTES_MAX = 72;
 
     public static final int COST_MIN = 4;
-    public static final int COST_MAX = 31;
 
     private static final String BCRYPT_VERSION = "2a"; // as etcd's
     private static final Pattern HASH_PATTERN =

@@ -6,7 +6,6 @@ import dev.binnacle.etcd.api.LeaderResponse;
 import dev.binnacle.etcd.kv.KvService;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.MemberApi;
-import dev.binnacle.etcd.rpc.SingleRequestListener;
 import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.etcd.rpc.UnaryCall;
 import dev.binnacle.etcd.service.ReadExecutor;
@@ -86,12 +85,11 @@ public final class ElectionObserver {
     }
 
     StreamingCall.RequestListener<LeaderRequest> observe(StreamingCall<LeaderResponse> stream) {
-        ObserveCall observeCall = new ObserveCall(stream);
-        return new SingleRequestListener<>(stream, observeCall::start, observeCall::resume);
+        return new ObserveCall(stream);
     }
 
     /** Sends one client every leader and every value it proclaims, at the client's pace. */
-    private final class ObserveCall {
+    private final class ObserveCall implements StreamingCall.RequestListener<LeaderRequest> {
         private final StreamingCall<LeaderResponse> stream;
         private ByteString name = ByteString.EMPTY;
         private Predicate<AuthState> mayRead = rules -> false;
@@ -103,7 +101,8 @@ public final class ElectionObserver {
             stream.onClose(this::stopWatching);
         }
 
-        void start(LeaderRequest request) {
+        @Override
+        public void onMessage(LeaderRequest request) {
             name = request.getName();
             stream.authenticate(caller -> member.linearizableView((view, failure) -> {
                 if (view != null) {
@@ -192,7 +191,8 @@ public final class ElectionObserver {
         }
 
         /** The client can receive more responses. */
-        void resume() {
+        @Override
+        public void onReady() {
             Runnable step = pausedStep;
             if (step != null) {
                 pausedStep = null;

@@ -11,11 +11,11 @@ import dev.binnacle.etcd.api.ProclaimRequest;
 import dev.binnacle.etcd.api.ProclaimResponse;
 import dev.binnacle.etcd.api.ResignRequest;
 import dev.binnacle.etcd.api.ResignResponse;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.kv.WriteAdmission;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
 import dev.binnacle.etcd.rpc.MethodFactory;
-import dev.binnacle.etcd.rpc.SingleRequestListener;
 import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.etcd.rpc.UnaryCall;
 import dev.binnacle.etcd.service.RequestMapper;
@@ -27,7 +27,6 @@ import dev.binnacle.store.command.Compare;
 import dev.binnacle.store.command.RequestValidator.RequestError;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.View;
-import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import java.util.List;
 
@@ -35,29 +34,16 @@ import java.util.List;
  * etcd's Election service. The oldest key under the election's name belongs to the leader; its value is what the leader
  * proclaims.
  */
-public final class ElectionService {
+public record ElectionService(ServiceContext context, KeyQueue keyQueue, ElectionObserver electionObserver) {
     private static final byte[] NO_VALUE = {};
 
-    private final ServiceContext context;
-    private final KeyQueue keyQueue;
-    private final ElectionObserver electionObserver;
-
-    public ElectionService(ServiceContext context, KeyQueue keyQueue, ElectionObserver electionObserver) {
-        this.context = context;
-        this.keyQueue = keyQueue;
-        this.electionObserver = electionObserver;
-    }
-
-    public ServerServiceDefinition definition(MethodFactory methods) {
-        return ServerServiceDefinition.builder(ElectionGrpc.SERVICE_NAME)
-                .addMethod(methods.stream(
-                        ElectionGrpc.getCampaignMethod(),
-                        call -> new SingleRequestListener<>(call, request -> campaign(request, call))))
-                .addMethod(methods.unary(ElectionGrpc.getProclaimMethod(), this::proclaim))
-                .addMethod(methods.unary(ElectionGrpc.getLeaderMethod(), this::leader))
-                .addMethod(methods.stream(ElectionGrpc.getObserveMethod(), electionObserver::observe))
-                .addMethod(methods.unary(ElectionGrpc.getResignMethod(), this::resign))
-                .build();
+    public List<ServedMethod<?, ?>> definition(MethodFactory methods) {
+        return List.of(
+                methods.stream(ElectionGrpc.getCampaignMethod(), call -> request -> campaign(request, call)),
+                methods.unary(ElectionGrpc.getProclaimMethod(), this::proclaim),
+                methods.unary(ElectionGrpc.getLeaderMethod(), this::leader),
+                methods.stream(ElectionGrpc.getObserveMethod(), electionObserver::observe),
+                methods.unary(ElectionGrpc.getResignMethod(), this::resign));
     }
 
     /** As in etcd, the header has the revision at which the candidate entered, not the one at which it was elected. */
@@ -92,9 +78,7 @@ public final class ElectionService {
                         request.getSerializedSize(),
                         call.onStoreResult(Result.Txn.class, (revision, result) -> {
                             if (result.succeeded()) {
-                                call.send(ProclaimResponse.newBuilder()
-                                        .setHeader(context.responseMapper().header(revision))
-                                        .build());
+                                call.send(context.responseMapper().onlyHeader(call.method(), revision));
                             } else {
                                 call.fail(EtcdErrors.ELECTION_NOT_LEADER);
                             }
@@ -111,9 +95,8 @@ public final class ElectionService {
                         request.getSerializedSize(),
                         call.onStoreResult(
                                 Result.Txn.class,
-                                (revision, result) -> call.send(ResignResponse.newBuilder()
-                                        .setHeader(context.responseMapper().header(revision))
-                                        .build())));
+                                (revision, result) ->
+                                        call.send(context.responseMapper().onlyHeader(call.method(), revision))));
     }
 
     private static byte[] leaderKey(boolean hasLeader, LeaderKey leader) throws InvalidRequestException {

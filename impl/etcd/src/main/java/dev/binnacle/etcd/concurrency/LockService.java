@@ -7,35 +7,25 @@ import dev.binnacle.etcd.api.LockRequest;
 import dev.binnacle.etcd.api.LockResponse;
 import dev.binnacle.etcd.api.UnlockRequest;
 import dev.binnacle.etcd.api.UnlockResponse;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
 import dev.binnacle.etcd.rpc.MethodFactory;
-import dev.binnacle.etcd.rpc.SingleRequestListener;
 import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.etcd.rpc.UnaryCall;
 import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.etcd.service.ServiceContext;
 import dev.binnacle.store.Result;
-import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import java.util.List;
 
 /** etcd's Lock service. The call with the oldest key under the lock's name holds the lock. */
-public final class LockService {
-    private final ServiceContext context;
-    private final KeyQueue keyQueue;
+public record LockService(ServiceContext context, KeyQueue keyQueue) {
 
-    public LockService(ServiceContext context, KeyQueue keyQueue) {
-        this.context = context;
-        this.keyQueue = keyQueue;
-    }
-
-    public ServerServiceDefinition definition(MethodFactory methods) {
-        return ServerServiceDefinition.builder(LockGrpc.SERVICE_NAME)
-                .addMethod(methods.stream(
-                        LockGrpc.getLockMethod(),
-                        call -> new SingleRequestListener<>(call, request -> lock(request, call))))
-                .addMethod(methods.unary(LockGrpc.getUnlockMethod(), this::unlock))
-                .build();
+    public List<ServedMethod<?, ?>> definition(MethodFactory methods) {
+        return List.of(
+                methods.stream(LockGrpc.getLockMethod(), call -> request -> lock(request, call)),
+                methods.unary(LockGrpc.getUnlockMethod(), this::unlock));
     }
 
     private void lock(LockRequest request, StreamingCall<LockResponse> call) {
@@ -59,8 +49,7 @@ public final class LockService {
                         deletion.getSerializedSize(),
                         call.onStoreResult(
                                 Result.DeleteRange.class,
-                                (revision, deleted) -> call.send(UnlockResponse.newBuilder()
-                                        .setHeader(context.responseMapper().header(revision))
-                                        .build())));
+                                (revision, deleted) ->
+                                        call.send(context.responseMapper().onlyHeader(call.method(), revision))));
     }
 }

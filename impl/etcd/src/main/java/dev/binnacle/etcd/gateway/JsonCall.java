@@ -1,23 +1,21 @@
 package dev.binnacle.etcd.gateway;
 
 import com.google.protobuf.Message;
-import dev.binnacle.etcd.grpc.CallOrigin;
+import dev.binnacle.etcd.api.WatchResponse;
+import dev.binnacle.etcd.grpc.CallMetadata;
 import dev.binnacle.etcd.grpc.PartWriter;
-import dev.binnacle.etcd.grpc.ReceivedMessage;
+import dev.binnacle.etcd.grpc.ServedMethod;
+import dev.binnacle.etcd.grpc.SharedEvent;
 import dev.binnacle.etcd.grpc.TransportCall;
 import dev.binnacle.etcd.http.HttpExchange;
+import dev.binnacle.etcd.http.HttpRequest;
 import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.store.StoreError;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
-import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.netty.handler.codec.http2.Http2Error;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.SocketAddress;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,34 +26,37 @@ import org.slf4j.LoggerFactory;
 final class JsonCall<Q, R> extends TransportCall<Q, R> implements HttpExchange.ExchangeListener {
     private static final Logger LOG = LoggerFactory.getLogger(JsonCall.class);
 
-    private final ServerMethodDefinition<ReceivedMessage<Q>, R> method;
+    /** The conversion to JSON takes about five times the size of a message. */
+    private static final long MESSAGE_BYTES_MAX = Runtime.getRuntime().maxMemory() / 20;
+
+    private final ServedMethod<Q, R> served;
     private final HttpExchange exchange;
-    private final JsonRequestReader<?> requestReader;
+    private final JsonRequestReader requestReader;
     private final JsonResponseWriter responseWriter;
-    private final CallOrigin origin;
-    private Listener<ReceivedMessage<Q>> handler = new Listener<>() {};
+
+    private Listener<Q> handler = new Listener<>() {};
     private int requestedCount;
     private boolean isDelivering = true; // until the handler is set
     private boolean hasEnded;
-    private boolean isCancelled;
     private boolean isClosed;
 
     JsonCall(
-            ServerMethodDefinition<ReceivedMessage<Q>, R> method,
-            JsonRequestReader<?> requestReader,
+            ServedMethod<Q, R> method,
+            HttpRequest request,
+            CallMetadata metadata,
             HttpExchange exchange,
-            JsonResponseWriter responseWriter,
-            @Nullable SocketAddress remote) {
-        this.origin = exchange.originOfCall(remote);
-        this.method = method;
-        this.requestReader = requestReader;
+            JsonResponseWriter responseWriter) {
+        super(method.descriptor(), exchange.originOfCall(request.client().address()), metadata);
+        this.served = method;
+        this.requestReader = new JsonRequestReader(
+                method.descriptor().getType().clientSendsOneMessage(), request.body(), exchange.isWebSocket());
         this.exchange = exchange;
         this.responseWriter = responseWriter;
     }
 
-    void start(Metadata headers) {
+    void start() {
         exchange.setListener(this);
-        handler = method.getServerCallHandler().startCall(this, headers);
+        handler = served.handler().start(this);
         isDelivering = false;
         handler.onReady();
         deliver();
@@ -77,7 +78,7 @@ final class JsonCall<Q, R> extends TransportCall<Q, R> implements HttpExchange.E
         }
         isDelivering = true;
         try {
-            while (requestedCount > 0 && !hasEnded && !isClosed && !isCancelled && deliverNext()) {
+            while (requestedCount > 0 && !hasEnded && !isClosed && deliverNext()) {
                 requestedCount--;
             }
         } catch (IOException e) {
@@ -89,9 +90,9 @@ final class JsonCall<Q, R> extends TransportCall<Q, R> implements HttpExchange.E
 
     /** Delivers the next message or the half-close. Returns whether there was a message. */
     private boolean deliverNext() throws IOException {
-        InputStream request = requestReader.next();
+        Message request = requestReader.next(served.parser().newMessage());
         if (request != null) {
-            handler.onMessage(getMethodDescriptor().parseRequest(request));
+            handler.onMessage(served.parser().check(request));
         } else if (requestReader.isOver()) {
             hasEnded = true;
             handler.onHalfClose();
@@ -110,25 +111,33 @@ final class JsonCall<Q, R> extends TransportCall<Q, R> implements HttpExchange.E
     }
 
     private void fail(Status status) {
-        close(status, new Metadata());
-        handler.onCancel();
-    }
-
-    @Override
-    public void sendHeaders(Metadata headers) {
-        // The JSON gateway forwards no headers.
+        close(status);
+        handler.onEnd(true);
     }
 
     @Override
     public void sendMessage(R message) {
-        if (JsonResponseWriter.isTooLarge((Message) message)) {
-            LOG.warn(
-                    "refused a response of /{} in JSON: it takes more than a twentieth of the heap (use gRPC, or raise -Xmx in BINNACLE_JAVA_OPTS)",
-                    getMethodDescriptor().getFullMethodName());
-            fail(EtcdErrors.of(StoreError.RESPONSE_TOO_LARGE));
-        } else {
+        if (fitsHeap(((Message) message).getSerializedSize())) {
             responseWriter.send((Message) message);
         }
+    }
+
+    @Override
+    public void sendEvents(WatchResponse head, List<SharedEvent> events) {
+        if (fitsHeap(events.stream().mapToLong(SharedEvent::sizeBytes).sum())) {
+            responseWriter.sendEvents(head, events);
+        }
+    }
+
+    /** Otherwise ends the call. */
+    private boolean fitsHeap(long sizeBytes) {
+        if (sizeBytes > MESSAGE_BYTES_MAX) {
+            LOG.warn(
+                    "refused a response of /{} in JSON: it takes more than a twentieth of the heap (use gRPC, or raise -Xmx in BINNACLE_JAVA_OPTS)",
+                    method().getFullMethodName());
+            fail(EtcdErrors.of(StoreError.RESPONSE_TOO_LARGE));
+        }
+        return sizeBytes <= MESSAGE_BYTES_MAX;
     }
 
     @Override
@@ -147,7 +156,7 @@ final class JsonCall<Q, R> extends TransportCall<Q, R> implements HttpExchange.E
     }
 
     @Override
-    public void close(Status status, Metadata trailers) {
+    public void close(Status status) {
         if (!isClosed) {
             isClosed = true;
             responseWriter.close(status);
@@ -156,32 +165,17 @@ final class JsonCall<Q, R> extends TransportCall<Q, R> implements HttpExchange.E
 
     @Override
     public void onResponseWritten() {
-        handler.onComplete();
+        handler.onEnd(false);
     }
 
     @Override
     public void onDisconnect() {
-        isCancelled = true;
-        handler.onCancel();
-    }
-
-    @Override
-    public boolean isCancelled() {
-        return isCancelled;
-    }
-
-    @Override
-    public CallOrigin origin() {
-        return origin;
+        isClosed = true;
+        handler.onEnd(true);
     }
 
     @Override
     public void reset(Http2Error error) {
         exchange.reset();
-    }
-
-    @Override
-    public MethodDescriptor<ReceivedMessage<Q>, R> getMethodDescriptor() {
-        return method.getMethodDescriptor();
     }
 }

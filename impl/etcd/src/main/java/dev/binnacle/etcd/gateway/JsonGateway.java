@@ -2,32 +2,29 @@ package dev.binnacle.etcd.gateway;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.JsonFormat;
-import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.KeyValue;
 import dev.binnacle.etcd.api.RangeResponse;
 import dev.binnacle.etcd.api.ResponseHeader;
+import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.grpc.CallMetadata;
-import dev.binnacle.etcd.grpc.TransportCall;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.http.HttpExchange;
 import dev.binnacle.etcd.http.HttpRequest;
 import dev.binnacle.etcd.http.HttpResponse;
 import dev.binnacle.etcd.http.HttpService;
 import dev.binnacle.etcd.refusal.Refusal;
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import io.grpc.ServerMethodDefinition;
-import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
-import io.netty.util.AsciiString;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Stream;
 
 /** Serves {@code POST /v3/...} with the handlers of the gRPC methods. Passes other requests to another service. */
 public final class JsonGateway implements HttpService {
@@ -44,12 +41,9 @@ public final class JsonGateway implements HttpService {
     /** The gateway of etcd forwards a header with this prefix without it. */
     private static final String METADATA_PREFIX = "grpc-metadata-";
 
-    private static final List<AsciiString> FORWARDED = Stream.of(
-                    "authorization", "token", "hasleader", "client-api-version")
-            .map(AsciiString::of)
-            .toList();
+    private static final List<String> FORWARDED = List.of("authorization", "token", "hasleader", "client-api-version");
 
-    private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
+    private final Map<String, ServedMethod<?, ?>> methods = new HashMap<>();
     private final Executor executor;
     private final BooleanSupplier authenticatesByCertificate;
     private final HttpService fallback;
@@ -61,14 +55,11 @@ public final class JsonGateway implements HttpService {
      * @param fallback handles all requests outside of {@code /v3/}
      */
     public JsonGateway(
-            List<ServerServiceDefinition> services,
+            List<ServedMethod<?, ?>> served,
             Executor executor,
             BooleanSupplier authenticatesByCertificate,
             HttpService fallback) {
-        for (ServerServiceDefinition service : services) {
-            service.getMethods()
-                    .forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method));
-        }
+        served.forEach(method -> methods.put(method.descriptor().getFullMethodName(), method));
         this.executor = executor;
         this.authenticatesByCertificate = authenticatesByCertificate;
         this.fallback = fallback;
@@ -79,7 +70,7 @@ public final class JsonGateway implements HttpService {
         byte[] request = "{\"success\":[{\"request_range\":{\"key\":\"YQ==\"}},{\"request_put\":{\"key\":\"YQ==\"}}]}"
                 .getBytes(StandardCharsets.UTF_8);
         try {
-            new JsonRequestReader<>(KVGrpc.getTxnMethod(), request, false).next();
+            new JsonRequestReader(true, request, false).next(TxnRequest.newBuilder());
             var _ = JsonFormat.printer()
                     .print(RangeResponse.newBuilder()
                             .setHeader(ResponseHeader.newBuilder().setMemberId(-1))
@@ -110,7 +101,10 @@ public final class JsonGateway implements HttpService {
         } else if (!isWebSocket && !request.method().equals("POST")) {
             reject(exchange, Refusal.INVALID_REQUEST.status(Status.Code.UNIMPLEMENTED, "Method Not Allowed"));
         } else {
-            call(method, request, exchange, isWebSocket);
+            boolean isStream = !method.getType().serverSendsOneMessage();
+            ServedMethod<?, ?> served = Objects.requireNonNull(methods.get(method.getFullMethodName()));
+            JsonResponseWriter responses = new JsonResponseWriter(exchange, isStream, executor);
+            new JsonCall<>(served, request, metadata(request, isWebSocket), exchange, responses).start();
         }
     }
 
@@ -118,46 +112,19 @@ public final class JsonGateway implements HttpService {
         new JsonResponseWriter(exchange, false, executor).close(status);
     }
 
-    private void call(MethodDescriptor<?, ?> method, HttpRequest request, HttpExchange exchange, boolean isWebSocket) {
-        JsonResponseWriter responseWriter =
-                new JsonResponseWriter(exchange, !method.getType().serverSendsOneMessage(), executor);
-        ServerMethodDefinition<?, ?> definition = methods.get(method.getFullMethodName());
-        if (definition == null) {
-            responseWriter.close(Refusal.INVALID_REQUEST.status(
-                    Status.Code.UNIMPLEMENTED, "Method not found: " + method.getFullMethodName()));
-        } else {
-            JsonRequestReader<?> requestReader = new JsonRequestReader<>(method, request.body(), isWebSocket);
-            new JsonCall<>(
-                            TransportCall.typed(definition),
-                            requestReader,
-                            exchange,
-                            responseWriter,
-                            request.client().address())
-                    .start(metadata(request, isWebSocket));
-        }
-    }
-
-    private static Metadata metadata(HttpRequest request, boolean isWebSocket) {
-        Metadata metadata = new Metadata();
-        if (isWebSocket) {
-            TokenCookie.of(request).ifPresent(token -> metadata.put(CallMetadata.AUTHORIZATION, token));
-        }
-        for (AsciiString name : FORWARDED) {
-            String value = request.headers().get(METADATA_PREFIX + name);
-            if (!value.isEmpty()) {
-                CallMetadata.add(metadata, name, value);
-            }
-        }
-        String authorization = request.headers().get(CallMetadata.AUTHORIZATION.name());
-        if (!authorization.isEmpty()) {
-            metadata.put(CallMetadata.AUTHORIZATION, authorization); // the last value counts
-        }
+    private static CallMetadata metadata(HttpRequest request, boolean isWebSocket) {
+        Map<CharSequence, CharSequence> headers = new HashMap<>();
+        BiConsumer<String, String> replace =
+                (name, value) -> headers.compute(name, (_, old) -> value.isEmpty() ? old : value);
+        replace.accept("authorization", isWebSocket ? TokenCookie.of(request).orElse("") : "");
+        FORWARDED.forEach(name -> replace.accept(name, request.headers().get(METADATA_PREFIX + name)));
+        replace.accept("authorization", request.headers().get("authorization"));
         String protocols = request.headers().get("sec-websocket-protocol");
         if (protocols.startsWith(TOKEN_PROTOCOL)) {
-            metadata.put(
-                    CallMetadata.AUTHORIZATION,
+            headers.put(
+                    "authorization",
                     protocols.substring(TOKEN_PROTOCOL.length()).trim());
         }
-        return metadata;
+        return CallMetadata.of(headers.entrySet());
     }
 }

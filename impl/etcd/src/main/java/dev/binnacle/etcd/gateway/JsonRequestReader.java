@@ -10,17 +10,13 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
-import io.grpc.MethodDescriptor;
-import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * Parses the JSON messages of a request. Each message is parsed when it is requested, so that many small ones do not
  * accumulate. As in etcd, unknown fields are ignored.
  */
-final class JsonRequestReader<M> {
+final class JsonRequestReader {
     private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
     private static final TypeAdapter<JsonElement> JSON_ADAPTER = new Gson().getAdapter(JsonElement.class);
 
@@ -39,15 +35,15 @@ final class JsonRequestReader<M> {
 
     private static final int QUEUED_MAX = 100;
 
-    private final MethodDescriptor<M, ?> method;
+    private final boolean takesOneMessage;
     private final boolean isWebSocket;
     private final Queue<byte[]> queued = new ArrayDeque<>();
     private JsonReader reader;
     private boolean isOver;
 
     /** @param isWebSocket whether the client may send more messages after {@code body} */
-    JsonRequestReader(MethodDescriptor<M, ?> method, byte[] body, boolean isWebSocket) {
-        this.method = method;
+    JsonRequestReader(boolean takesOneMessage, byte[] body, boolean isWebSocket) {
+        this.takesOneMessage = takesOneMessage;
         this.isWebSocket = isWebSocket;
         this.reader = reader(body);
     }
@@ -67,7 +63,7 @@ final class JsonRequestReader<M> {
     }
 
     /**
-     * Returns the next message in protobuf's binary format, or null if there is none at the moment. A method with a
+     * Builds the next message, or returns null if there is none at the moment. A method with a
      * single request message always gets one: an empty body is an empty message, and anything after the first message
      * is ignored.
      *
@@ -75,12 +71,11 @@ final class JsonRequestReader<M> {
      *     the reason and the position
      */
     @Nullable
-    InputStream next() throws IOException {
+    Message next(Message.Builder message) throws IOException {
         if (isOver) {
             return null;
         }
-        boolean takesOneMessage = method.getType().clientSendsOneMessage();
-        Message.Builder message = newMessage();
+
         if (hasNext()) {
             JsonElement json = read();
             rejectNonStringBytes(json, message.getDescriptorForType());
@@ -93,14 +88,7 @@ final class JsonRequestReader<M> {
         if (isOver) {
             reader = reader(new byte[0]); // frees the text while the call waits
         }
-        @SuppressWarnings("unchecked") // built from the prototype of M
-        M typed = (M) message.build();
-        return method.streamRequest(typed);
-    }
-
-    private Message.Builder newMessage() {
-        PrototypeMarshaller<M> marshaller = (PrototypeMarshaller<M>) method.getRequestMarshaller();
-        return ((Message) Objects.requireNonNull(marshaller.getMessagePrototype())).newBuilderForType();
+        return message.build();
     }
 
     private boolean hasNext() throws IOException {

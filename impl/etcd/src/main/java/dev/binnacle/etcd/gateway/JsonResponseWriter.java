@@ -1,9 +1,8 @@
 package dev.binnacle.etcd.gateway;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.MessageOrBuilder;
 import dev.binnacle.etcd.grpc.PartWriter;
+import dev.binnacle.etcd.grpc.SharedEvent;
 import dev.binnacle.etcd.http.HttpExchange;
 import dev.binnacle.etcd.http.HttpResponse;
 import dev.binnacle.etcd.parts.JsonEncoding;
@@ -11,7 +10,9 @@ import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -24,9 +25,6 @@ final class JsonResponseWriter {
      * Larger messages are converted by the executor, so that they do not delay other connections of this event loop.
      */
     private static final int INLINE_BYTES_MAX = 64 * 1024;
-
-    /** The conversion to JSON takes about five times the size of a message. */
-    private static final long MESSAGE_BYTES_MAX = Runtime.getRuntime().maxMemory() / 20;
 
     private final HttpExchange exchange;
     private final boolean isStream;
@@ -41,17 +39,25 @@ final class JsonResponseWriter {
         this.executor = executor;
     }
 
-    static boolean isTooLarge(Message message) {
-        return message.getSerializedSize() > MESSAGE_BYTES_MAX;
-    }
-
     void send(Message message) {
         if (isStream) {
-            beginResponse();
-            exchange.sendChunk(utf8("{\"result\":" + print(message) + "}\n"));
+            sendLine(JsonEncoding.print(message));
         } else {
             unaryResponse = message; // sent only if the call succeeds
         }
+    }
+
+    /** The events are the last field of their response, whose head always has another. */
+    void sendEvents(Message head, List<SharedEvent> events) {
+        String text = JsonEncoding.print(head);
+        StringJoiner message = new StringJoiner(",", text.substring(0, text.length() - 1) + ",\"events\":[", "]}");
+        events.forEach(event -> message.add(event.json(JsonEncoding::print)));
+        sendLine(message.setEmptyValue(text).toString());
+    }
+
+    private void sendLine(String message) {
+        beginResponse();
+        exchange.sendChunk(utf8("{\"result\":" + message + "}\n"));
     }
 
     PartWriter newPartWriter() {
@@ -124,7 +130,7 @@ final class JsonResponseWriter {
     }
 
     private void respond(Message message) {
-        Runnable task = () -> exchange.respond(HttpResponse.of(200, CONTENT_TYPE, utf8(print(message))));
+        Runnable task = () -> exchange.respond(HttpResponse.of(200, CONTENT_TYPE, utf8(JsonEncoding.print(message))));
         if (message.getSerializedSize() <= INLINE_BYTES_MAX) {
             task.run();
             return;
@@ -137,7 +143,7 @@ final class JsonResponseWriter {
     }
 
     private void fail(Status status) {
-        String error = print(com.google.rpc.Status.newBuilder()
+        String error = JsonEncoding.print(com.google.rpc.Status.newBuilder()
                 .setCode(status.getCode().value())
                 .setMessage(Objects.requireNonNullElse(status.getDescription(), "")));
         byte[] body = utf8(isStream ? "{\"error\":" + error + "}\n" : error);
@@ -150,14 +156,6 @@ final class JsonResponseWriter {
             exchange.endResponse();
         } else {
             exchange.respond(HttpResponse.of(httpStatus(status.getCode()), CONTENT_TYPE, body));
-        }
-    }
-
-    private static String print(MessageOrBuilder message) {
-        try {
-            return JsonEncoding.PRINTER.print(message);
-        } catch (InvalidProtocolBufferException e) {
-            throw new AssertionError("only messages of type Any may have no JSON form", e);
         }
     }
 

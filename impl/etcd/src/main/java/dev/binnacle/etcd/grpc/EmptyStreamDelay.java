@@ -3,18 +3,12 @@ package dev.binnacle.etcd.grpc;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Reservation;
-import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.handler.codec.http2.Http2CodecUtil;
-import io.netty.handler.codec.http2.Http2Connection;
-import io.netty.handler.codec.http2.Http2ConnectionAdapter;
-import io.netty.handler.codec.http2.Http2ConnectionHandler;
-import io.netty.handler.codec.http2.Http2Exception;
-import io.netty.handler.codec.http2.Http2FrameListener;
-import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
-import io.netty.handler.codec.http2.Http2Headers;
-import io.netty.handler.codec.http2.Http2Stream;
-import java.util.concurrent.Future;
+import io.netty.util.collection.IntObjectHashMap;
+import io.netty.util.collection.IntObjectMap;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.Future;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,122 +18,59 @@ import org.slf4j.LoggerFactory;
  * Once a watch stream of a connection has ended without a request, each further one starts only with its first request,
  * or after a second. So no refusal can come earlier, whatever its cause, and no request waits. Owned by the event loop.
  */
-final class EmptyStreamDelay extends Http2FrameListenerDecorator {
+final class EmptyStreamDelay {
     static final long DELAY_MS = 1_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(EmptyStreamDelay.class);
 
-    private final Http2ConnectionHandler handler;
+    private final EventExecutor eventLoop;
     private final ClientMemory memory;
     private final Reservation reservation;
-    private final Http2Connection.PropertyKey withoutRequest;
-    private final Http2Connection.PropertyKey delayed;
+    private final Set<Integer> withoutRequest = new HashSet<>();
+    private final IntObjectMap<DelayedStart> delayed = new IntObjectHashMap<>(1);
     private boolean hasEmptyStreamEnded;
 
-    private record DelayedStart(Http2Headers headers, int sizeBytes, Future<?> timer) {}
+    private record DelayedStart(Runnable start, int sizeBytes, Future<?> timer) {}
 
     /** @param memory counts the delayed streams; while it is scarce, no further one is delayed */
-    EmptyStreamDelay(
-            Http2ConnectionHandler handler,
-            Http2FrameListener calls,
-            ClientMemory memory,
-            ClientConnection connection) {
-        super(calls);
-        this.handler = handler;
+    EmptyStreamDelay(EventExecutor eventLoop, ClientMemory memory, ClientConnection connection) {
+        this.eventLoop = eventLoop;
         this.memory = memory;
         this.reservation = memory.newReservation(connection);
-        this.withoutRequest = handler.connection().newKey();
-        this.delayed = handler.connection().newKey();
-        handler.connection().addListener(new Http2ConnectionAdapter() {
-            @Override
-            public void onStreamClosed(Http2Stream stream) {
-                hasEmptyStreamEnded |= stream.removeProperty(withoutRequest) != null;
-                DelayedStart start = stream.removeProperty(delayed);
-                if (start != null) {
-                    release(start);
-                }
-            }
-        });
     }
 
-    /** Netty's decoder calls this overload for all headers. */
-    @Override
-    public void onHeadersRead(
-            ChannelHandlerContext context,
-            int streamId,
-            Http2Headers headers,
-            int dependency,
-            short weight,
-            boolean exclusive,
-            int padding,
-            boolean endOfStream)
-            throws Http2Exception {
-        Http2Stream stream = handler.connection().stream(streamId);
-        startIfDelayed(context, stream); // then these are its trailers
-        if (!endOfStream && OpenCalls.isWatch(headers.path())) {
-            stream.setProperty(withoutRequest, true);
-            if (hasEmptyStreamEnded && tryDelay(context, stream, headers)) {
-                return;
-            }
-        }
-        if (!hasEnded(stream)) {
-            super.onHeadersRead(context, streamId, headers, dependency, weight, exclusive, padding, endOfStream);
-        }
-    }
-
-    @Override
-    public int onDataRead(ChannelHandlerContext context, int streamId, ByteBuf data, int padding, boolean endOfStream)
-            throws Http2Exception {
-        Http2Stream stream = handler.connection().stream(streamId);
-        if (data.isReadable()) {
-            stream.removeProperty(withoutRequest);
-        }
-        startIfDelayed(context, stream);
-        return hasEnded(stream)
-                ? data.readableBytes() + padding
-                : super.onDataRead(context, streamId, data, padding, endOfStream);
-    }
-
-    /** Netty passes on no frame of such a stream. But a delayed stream can be refused while its frame is read. */
-    private static boolean hasEnded(Http2Stream stream) {
-        return stream.isResetSent() || stream.state() == Http2Stream.State.CLOSED;
-    }
-
-    private boolean tryDelay(ChannelHandlerContext context, Http2Stream stream, Http2Headers headers) {
-        int sizeBytes = OpenCalls.CALL_BYTES + OpenCalls.sizeBytesOf(headers);
-        if (memory.isScarce() || !reservation.tryAdd(sizeBytes)) {
-            return false;
-        }
-        LOG.debug("a watch stream waits for its first request, because an earlier one has ended without any");
-        Future<?> timer = context.executor()
-                .schedule(() -> startWithoutRequest(context, stream), DELAY_MS, TimeUnit.MILLISECONDS);
-        stream.setProperty(delayed, new DelayedStart(headers, sizeBytes, timer));
-        return true;
-    }
-
-    private void startWithoutRequest(ChannelHandlerContext context, Http2Stream stream) {
-        try {
-            startIfDelayed(context, stream);
-        } catch (Http2Exception | RuntimeException e) {
-            handler.onError(context, false, e);
-        }
-        handler.flush(context);
-    }
-
-    private void startIfDelayed(ChannelHandlerContext context, Http2Stream stream) throws Http2Exception {
-        DelayedStart start = stream.removeProperty(delayed);
-        if (start == null) {
+    /** Runs {@code start} now or later, unless the stream closes before. */
+    void onWatchStream(int streamId, int sizeBytes, Runnable start) {
+        withoutRequest.add(streamId);
+        if (!hasEmptyStreamEnded || memory.isScarce() || !reservation.tryAdd(sizeBytes)) {
+            start.run();
             return;
         }
-        release(start);
-        if (!hasEnded(stream)) {
-            super.onHeadersRead(
-                    context, stream.id(), start.headers, 0, Http2CodecUtil.DEFAULT_PRIORITY_WEIGHT, false, 0, false);
-        }
+        LOG.debug("a watch stream waits for its first request, because an earlier one has ended without any");
+        Future<?> timer = eventLoop.schedule(() -> endDelay(streamId).run(), DELAY_MS, TimeUnit.MILLISECONDS);
+        delayed.put(streamId, new DelayedStart(start, sizeBytes, timer));
     }
 
-    private void release(DelayedStart start) {
-        start.timer.cancel(false);
-        reservation.release(start.sizeBytes);
+    /** Before each further frame of any stream. */
+    void onFrame(int streamId, boolean hasData) {
+        if (hasData) {
+            withoutRequest.remove(streamId);
+        }
+        endDelay(streamId).run();
+    }
+
+    void onClosed(int streamId) {
+        hasEmptyStreamEnded |= withoutRequest.remove(streamId);
+        var _ = endDelay(streamId);
+    }
+
+    private Runnable endDelay(int streamId) {
+        DelayedStart waiting = delayed.remove(streamId);
+        if (waiting == null) {
+            return () -> {};
+        }
+        waiting.timer.cancel(false);
+        reservation.release(waiting.sizeBytes);
+        return waiting.start;
     }
 }

@@ -1,13 +1,11 @@
 package dev.binnacle.etcd.grpc;
 
 import com.google.protobuf.MessageLite;
+import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.http2.StreamOutput;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.refusal.Refusal;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
-import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http2.Http2Error;
@@ -25,12 +23,12 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
             Refusal.TIMEOUT.status(Status.Code.DEADLINE_EXCEEDED, "context deadline exceeded");
 
     private final GrpcConnection connection;
-    private final ServerMethodDefinition<ReceivedMessage<Q>, R> method;
+    private final ServedMethod.Handler<Q, R> starter;
     private final StreamOutput output;
     private final RequestReader<Q> requests;
     private final ResponseSender responses;
     private final Runnable releaseCall;
-    private @Nullable Listener<ReceivedMessage<Q>> handler; // null before the start and after the end
+    private @Nullable Listener<Q> handler; // null before the start and after the end
     private CallDeadlines.@Nullable Deadline deadline;
     private @Nullable Reservation requestMemory;
     private int requestedCount;
@@ -44,19 +42,18 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
     /** @param releaseCall frees the memory of the call itself */
     GrpcCall(
             GrpcConnection connection,
-            ServerMethodDefinition<ReceivedMessage<Q>, R> method,
+            ServedMethod<Q, R> method,
             StreamOutput output,
             Http2Headers headers,
             Runnable releaseCall) {
+        super(method.descriptor(), connection.origin, CallMetadata.of(headers));
         this.connection = connection;
-        this.method = method;
+        this.starter = method.handler();
         this.output = output;
         this.releaseCall = releaseCall;
         this.requests = new RequestReader<>(
-                (RequestParser<Q>) method.getMethodDescriptor().getRequestMarshaller(),
-                GrpcHeaders.isGzipped(headers),
-                connection.byteCounters.received());
-        boolean isUnary = method.getMethodDescriptor().getType().serverSendsOneMessage();
+                method.parser(), GrpcHeaders.isGzipped(headers), connection.byteCounters.received());
+        boolean isUnary = method.descriptor().getType().serverSendsOneMessage();
         this.responses = new ResponseSender(connection, output, isUnary, GrpcHeaders.wantsGzip(headers), this::onReady);
     }
 
@@ -66,9 +63,7 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
             deadline = connection.deadlines.add(output.stream().id(), timeoutNs, this::onDeadline);
         }
         try {
-            Listener<ReceivedMessage<Q>> started =
-                    method.getServerCallHandler().startCall(this, GrpcHeaders.metadataOf(headers));
-            handler = started;
+            handler = starter.start(this);
             if (hasEnded) {
                 tellEnd();
             }
@@ -94,7 +89,7 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
 
     /** If the handler asks for more during a delivery, the running loop delivers it. */
     private void deliver(boolean hasTurn) {
-        Listener<ReceivedMessage<Q>> receiver = handler;
+        Listener<Q> receiver = handler;
         if (receiver == null || isDelivering || awaitsTurn) {
             return;
         }
@@ -117,7 +112,7 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
     }
 
     /** A few bytes of gzip can be megabytes of work, so each such request is a step of its own. */
-    private void deliverRequests(Listener<ReceivedMessage<Q>> receiver, boolean hasTurn) {
+    private void deliverRequests(Listener<Q> receiver, boolean hasTurn) {
         for (boolean mayDecompress = hasTurn; !isClosed && requestedCount > 0 && requests.hasNext(); ) {
             if (requests.isNextCompressed() && !mayDecompress) {
                 awaitsTurn = true;
@@ -143,7 +138,7 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
             return;
         }
         boolean awaitsFrames = requestedCount > 0 && !requests.hasNext();
-        boolean takesOne = getMethodDescriptor().getType().clientSendsOneMessage();
+        boolean takesOne = method().getType().clientSendsOneMessage();
         // The uploads of other calls must not end a stream, so it can also use the share in which it is counted itself.
         if (!tryHoldIn(connection.requestMemory) && (takesOne || !tryHoldIn(connection.streamMemory))) {
             refuse();
@@ -189,7 +184,7 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
     // ---- responses
 
     @Override
-    public void sendHeaders(Metadata headers) {
+    public void sendHeaders() {
         responses.sendHeaders();
     }
 
@@ -199,8 +194,8 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
     }
 
     @Override
-    public void sendEncoded(List<byte[]> fields) {
-        responses.send(fields);
+    public void sendEvents(WatchResponse head, List<SharedEvent> events) {
+        responses.send(head, events);
     }
 
     @Override
@@ -222,7 +217,7 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
     // ---- the end
 
     @Override
-    public void close(Status status, Metadata trailers) {
+    public void close(Status status) {
         if (!isClosed) {
             dropRequests();
             responses.sendStatus(status, (_, isSent) -> end(!isSent));
@@ -236,13 +231,13 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
 
     /** There is no memory for the requests, or their client has stalled while others need it. */
     private void refuse() {
-        Status status = Refusal.forMethod(getMethodDescriptor().getFullMethodName(), Refusal.OVERLOAD);
+        Status status = Refusal.forMethod(method().getFullMethodName(), Refusal.OVERLOAD);
         cancel(status, (status.equals(Refusal.OVERLOAD) ? Refusal.TOO_MANY_REQUESTS : Refusal.TRY_AGAIN).reset());
     }
 
     /** Netty would close the connection with all its calls. */
     private void onFailure(Throwable failure) {
-        LOG.error("{} failed", getMethodDescriptor().getFullMethodName(), failure);
+        LOG.error("{} failed", method().getFullMethodName(), failure);
         output.reset(Refusal.INTERNAL_ERROR.reset());
         end(true);
     }
@@ -252,7 +247,7 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
         if (output.stream().isHeadersSent()) {
             output.reset(error);
         } else {
-            close(status, new Metadata());
+            close(status);
         }
         end(true);
     }
@@ -286,27 +281,10 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
     }
 
     private void tellEnd() {
-        Listener<ReceivedMessage<Q>> ended = handler;
+        Listener<Q> ended = handler;
         handler = null;
-        if (ended != null && isCancelled) {
-            ended.onCancel();
-        } else if (ended != null) {
-            ended.onComplete();
+        if (ended != null) {
+            ended.onEnd(isCancelled);
         }
-    }
-
-    @Override
-    public boolean isCancelled() {
-        return isCancelled;
-    }
-
-    @Override
-    public CallOrigin origin() {
-        return connection.origin;
-    }
-
-    @Override
-    public MethodDescriptor<ReceivedMessage<Q>, R> getMethodDescriptor() {
-        return method.getMethodDescriptor();
     }
 }

@@ -6,7 +6,6 @@ import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.MemoryAccount;
 import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.etcd.refusal.Refusal;
-import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -15,7 +14,6 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2FrameAdapter;
-import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
 import java.util.Objects;
@@ -33,10 +31,17 @@ public final class GrpcConnection extends Http2FrameAdapter {
     final CallDeadlines deadlines;
     private final GrpcServices services;
     private final OpenCalls openCalls;
+    private final EmptyStreamDelay delay;
     private final Http2Connection.PropertyKey callKey;
 
-    private GrpcConnection(
-            Http2Server http2, CallOrigin origin, Executor inputTurn, GrpcServices services, MemoryAccount memory) {
+    /** The result listens for the frames of gRPC's streams. */
+    public GrpcConnection(
+            Channel channel,
+            Http2Server http2,
+            CallOrigin origin,
+            Executor inputTurn,
+            GrpcServices services,
+            MemoryAccount memory) {
         this.http2 = http2;
         this.origin = origin;
         this.inputTurn = inputTurn;
@@ -47,33 +52,19 @@ public final class GrpcConnection extends Http2FrameAdapter {
         this.sendAhead = new SendAhead(memory.of(Share.RESPONSES), origin.connection());
         this.deadlines = new CallDeadlines(origin.eventLoop());
         this.openCalls = new OpenCalls(memory, origin.connection());
+        this.delay = new EmptyStreamDelay(origin.eventLoop(), memory.of(Share.CALLS), origin.connection());
         this.callKey = http2.connection().newKey();
-    }
-
-    /** Returns the listener for the frames of gRPC's streams. */
-    public static Http2FrameListener serve(
-            Channel channel,
-            Http2Server http2,
-            CallOrigin origin,
-            Executor inputTurn,
-            GrpcServices services,
-            MemoryAccount memory) {
-        GrpcConnection calls = new GrpcConnection(http2, origin, inputTurn, services, memory);
-        var _ = channel.closeFuture().addListener(_ -> calls.deadlines.close());
+        var _ = channel.closeFuture().addListener(_ -> deadlines.close());
         http2.connection().addListener(new Http2ConnectionAdapter() {
             @Override
             public void onStreamClosed(Http2Stream stream) {
-                calls.onStreamClosed(stream);
+                delay.onClosed(stream.id());
+                GrpcCall<?, ?> call = stream.removeProperty(callKey);
+                if (call != null) {
+                    call.onStreamClosed();
+                }
             }
         });
-        return new EmptyStreamDelay(http2, calls, memory.of(Share.CALLS), origin.connection());
-    }
-
-    private void onStreamClosed(Http2Stream stream) {
-        GrpcCall<?, ?> call = stream.removeProperty(callKey);
-        if (call != null) {
-            call.onStreamClosed();
-        }
     }
 
     /** Netty's decoder calls this overload for all headers. */
@@ -88,7 +79,11 @@ public final class GrpcConnection extends Http2FrameAdapter {
             int padding,
             boolean endOfStream) {
         Http2Stream stream = http2.connection().stream(streamId);
-        if (stream.getProperty(callKey) == null && !stream.isHeadersSent()) { // otherwise these are trailers
+        delay.onFrame(streamId, false);
+        boolean isNew = stream.getProperty(callKey) == null && !stream.isHeadersSent(); // otherwise these are trailers
+        if (isNew && !endOfStream && OpenCalls.isWatch(headers.path())) {
+            delay.onWatchStream(streamId, OpenCalls.sizeBytesOf(headers), () -> begin(stream, headers));
+        } else if (isNew) {
             begin(stream, headers);
         }
         if (endOfStream) {
@@ -99,22 +94,20 @@ public final class GrpcConnection extends Http2FrameAdapter {
     private void begin(Http2Stream stream, Http2Headers headers) {
         StreamOutput output = new StreamOutput(http2, stream);
         Http2Headers refusal = GrpcHeaders.refusalOf(headers);
+        CharSequence path = Objects.requireNonNullElse(headers.path(), "");
+        ServedMethod<?, ?> method = services.find(path);
         if (refusal != null) {
             output.writeTrailers(refusal, (_, _) -> {});
-            return;
-        }
-        CharSequence path = Objects.requireNonNullElse(headers.path(), "");
-        ServerMethodDefinition<?, ?> method = services.find(path);
-        if (!services.acceptsCalls()) { // the client has not waited for the settings of the server
+        } else if (!services.acceptsCalls()) { // the client has not waited for the settings of the server
             refuse(output, Refusal.NOT_JOINED);
         } else if (method == null) {
             refuse(output, services.unknown(path.toString()));
-        } else {
+        } else if (output.isOpen()) { // a delayed stream may have been reset
             Runnable release = openCalls.tryOpen(path, OpenCalls.sizeBytesOf(headers));
             if (release == null) {
                 refuse(output, OpenCalls.refusalOf(path));
             } else {
-                GrpcCall<?, ?> call = new GrpcCall<>(this, TransportCall.typed(method), output, headers, release);
+                GrpcCall<?, ?> call = new GrpcCall<>(this, method, output, headers, release);
                 stream.setProperty(callKey, call);
                 call.start(headers);
             }
@@ -128,7 +121,9 @@ public final class GrpcConnection extends Http2FrameAdapter {
     /** A call opens the window of its stream when it needs more. */
     @Override
     public int onDataRead(ChannelHandlerContext context, int streamId, ByteBuf data, int padding, boolean endOfStream) {
-        passFrame(http2.connection().stream(streamId), data, endOfStream);
+        Http2Stream stream = http2.connection().stream(streamId);
+        delay.onFrame(streamId, data.isReadable());
+        passFrame(stream, data, endOfStream);
         return 0;
     }
 

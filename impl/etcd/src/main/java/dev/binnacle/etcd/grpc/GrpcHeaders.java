@@ -1,7 +1,6 @@
 package dev.binnacle.etcd.grpc;
 
 import dev.binnacle.etcd.refusal.Refusal;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
@@ -12,7 +11,6 @@ import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.util.AsciiString;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -116,14 +114,6 @@ public final class GrpcHeaders {
                 && request.getAll(ACCEPTED).stream()
                         .flatMap(names -> Stream.of(names.toString().split(",", -1)))
                         .anyMatch(name -> Gzip.NAME.contentEquals(name.trim()));
-    }
-
-    static Metadata metadataOf(Http2Headers request) {
-        Metadata metadata = new Metadata();
-        for (Map.Entry<CharSequence, CharSequence> header : request) {
-            CallMetadata.add(metadata, AsciiString.of(header.getKey()), header.getValue());
-        }
-        return metadata;
     }
 
     private static Http2Headers response(HttpResponseStatus status) {

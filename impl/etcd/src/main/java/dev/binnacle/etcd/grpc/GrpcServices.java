@@ -1,15 +1,11 @@
 package dev.binnacle.etcd.grpc;
 
 import dev.binnacle.etcd.refusal.Refusal;
-import io.grpc.ServerMethodDefinition;
-import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.netty.util.AsciiString;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -20,21 +16,14 @@ public final class GrpcServices {
     public record ByteCounters(LongConsumer received, LongConsumer sent) {}
 
     final ByteCounters byteCounters;
-    private final Map<AsciiString, ServerMethodDefinition<?, ?>> byPath = new HashMap<>();
-    private final Set<String> serviceNames = new HashSet<>();
+    private final Map<AsciiString, ServedMethod<?, ?>> byPath = new HashMap<>();
     private final BooleanSupplier acceptsCalls;
 
-    /** @param services each method must have a {@link RequestParser} */
-    public GrpcServices(
-            List<ServerServiceDefinition> services, ByteCounters byteCounters, BooleanSupplier acceptsCalls) {
+    public GrpcServices(List<ServedMethod<?, ?>> methods, ByteCounters byteCounters, BooleanSupplier acceptsCalls) {
         this.byteCounters = byteCounters;
         this.acceptsCalls = acceptsCalls;
-        for (ServerServiceDefinition service : services) {
-            serviceNames.add(service.getServiceDescriptor().getName());
-            for (ServerMethodDefinition<?, ?> method : service.getMethods()) {
-                byPath.put(AsciiString.of("/" + method.getMethodDescriptor().getFullMethodName()), method);
-            }
-        }
+        methods.forEach(
+                method -> byPath.put(AsciiString.of("/" + method.descriptor().getFullMethodName()), method));
     }
 
     /** Until it does, connections wait for the settings of the server, so that clients choose another one. */
@@ -43,7 +32,7 @@ public final class GrpcServices {
     }
 
     @Nullable
-    ServerMethodDefinition<?, ?> find(CharSequence path) {
+    ServedMethod<?, ?> find(CharSequence path) {
         return byPath.get(AsciiString.of(path));
     }
 
@@ -53,7 +42,8 @@ public final class GrpcServices {
         String text = "malformed method name: \"" + path + "\"";
         if (path.startsWith("/") && slash > 0) {
             String service = path.substring(1, slash);
-            text = serviceNames.contains(service)
+            text = byPath.values().stream()
+                            .anyMatch(known -> service.equals(known.descriptor().getServiceName()))
                     ? "unknown method " + path.substring(slash + 1) + " for service " + service
                     : "unknown service " + service;
         }

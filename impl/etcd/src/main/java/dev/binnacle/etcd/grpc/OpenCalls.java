@@ -21,7 +21,7 @@ public final class OpenCalls {
     private static final int UNCOUNTED_BYTES = 8 << 10;
 
     /** Measured for a stream with a deadline, without its headers. */
-    static final int CALL_BYTES = 2 << 10;
+    private static final int CALL_BYTES = 2 << 10;
 
     private static final AsciiString WATCH = AsciiString.of("/etcdserverpb.Watch/Watch");
     private static final List<AsciiString> LASTING = List.of(
@@ -42,12 +42,12 @@ public final class OpenCalls {
     }
 
     /** Returns the task that must run once when the call has ended, or null if there is no memory for the call. */
-    public @Nullable Runnable tryOpen(@Nullable CharSequence path, int headerBytes) {
-        return groupOf(path).tryAdd(CALL_BYTES + headerBytes);
+    public @Nullable Runnable tryOpen(@Nullable CharSequence path, int sizeBytes) {
+        return groupOf(path).tryAdd(sizeBytes);
     }
 
     static int sizeBytesOf(Http2Headers headers) {
-        int sizeBytes = 0;
+        int sizeBytes = CALL_BYTES;
         for (Map.Entry<CharSequence, CharSequence> header : headers) {
             sizeBytes += header.getKey().length() + header.getValue().length();
         }

@@ -3,31 +3,30 @@ package dev.binnacle.etcd.grpc;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
-import com.google.protobuf.Parser;
-import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.MethodDescriptor;
-import io.grpc.MethodDescriptor.Marshaller;
 import io.grpc.MethodDescriptor.PrototypeMarshaller;
 import io.grpc.Status;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.Objects;
 
 /** Parses the requests of one method. The errors have the texts of etcd's gRPC library. Thread-safe. */
-public final class RequestParser<Q> implements Marshaller<ReceivedMessage<Q>> {
+public final class RequestParser<Q> {
     final int sizeBytesMax;
-    private final Parser<? extends MessageLite> parser;
+    private final Message prototype;
     private final Class<Q> type;
     private final boolean isUnary;
 
     public RequestParser(MethodDescriptor<Q, ?> method, int sizeBytesMax) {
         PrototypeMarshaller<Q> marshaller = (PrototypeMarshaller<Q>) method.getRequestMarshaller();
-        this.parser = ((MessageLite) Objects.requireNonNull(marshaller.getMessagePrototype())).getParserForType();
+        this.prototype = (Message) Objects.requireNonNull(marshaller.getMessagePrototype());
         this.type = marshaller.getMessageClass();
         this.sizeBytesMax = sizeBytesMax;
         this.isUnary = method.getType() == MethodDescriptor.MethodType.UNARY;
+    }
+
+    public Message.Builder newMessage() {
+        return prototype.newBuilderForType();
     }
 
     ReceivedMessage<Q> tooLarge(long sizeBytes) {
@@ -40,7 +39,7 @@ public final class RequestParser<Q> implements Marshaller<ReceivedMessage<Q>> {
         CodedInputStream input = bytes.newCodedInput();
         input.enableAliasing(true);
         try {
-            MessageLite message = parser.parseFrom(input);
+            MessageLite message = prototype.getParserForType().parseFrom(input);
             input.checkLastTagWas(0);
             return new ReceivedMessage<>(type.cast(message), Status.OK);
         } catch (InvalidProtocolBufferException e) {
@@ -54,21 +53,9 @@ public final class RequestParser<Q> implements Marshaller<ReceivedMessage<Q>> {
         }
     }
 
-    /** @param stream is in memory, and knows its size */
-    @Override
-    public ReceivedMessage<Q> parse(InputStream stream) {
-        try {
-            int sizeBytes = stream.available();
-            return sizeBytes > sizeBytesMax
-                    ? tooLarge(sizeBytes)
-                    : parse(UnsafeByteOperations.unsafeWrap(stream.readNBytes(sizeBytes)));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e); // not possible: the message is in memory
-        }
-    }
-
-    @Override
-    public InputStream stream(ReceivedMessage<Q> value) {
-        throw new UnsupportedOperationException("a server does not serialize requests");
+    /** For a transport that has built the message by itself. */
+    public ReceivedMessage<Q> check(MessageLite message) {
+        int sizeBytes = message.getSerializedSize();
+        return sizeBytes > sizeBytesMax ? tooLarge(sizeBytes) : new ReceivedMessage<>(type.cast(message), Status.OK);
     }
 }

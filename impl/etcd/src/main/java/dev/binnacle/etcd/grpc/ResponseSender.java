@@ -4,7 +4,6 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.MessageLite;
 import dev.binnacle.etcd.http2.StreamOutput;
 import dev.binnacle.etcd.refusal.Refusal;
-import io.grpc.Metadata;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -12,10 +11,8 @@ import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.codec.http2.Http2Headers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Encodes the responses of one call, and knows whether its client is ready for more. Owned by the event loop. */
 final class ResponseSender implements StreamOutput.WriteListener {
@@ -57,18 +54,19 @@ final class ResponseSender implements StreamOutput.WriteListener {
 
     /** Streams send in the turns of their connection anyway. */
     void send(MessageLite message) {
+        sendHeaders();
         if (isUnary && isGzipped && message.getSerializedSize() > SMALL_BYTES_MAX) {
             awaitsTurn = true;
             connection.origin.outputTurn().execute(() -> sendInTurn(message));
         } else if (output.isOpen()) {
-            send(encode(message));
+            send(encode(message, 0, 0));
         }
     }
 
     private void sendInTurn(MessageLite message) {
         try {
             if (output.isOpen()) {
-                send(encode(message));
+                send(encode(message, 0, 0));
             }
         } catch (RuntimeException | Error e) {
             output.reset(Refusal.INTERNAL_ERROR.reset()); // no success may follow
@@ -76,41 +74,38 @@ final class ResponseSender implements StreamOutput.WriteListener {
         }
     }
 
-    private ByteBuf encode(MessageLite message) {
+    /** Further fields of {@code restBytes} follow the message, and the buffer has room for {@code copiedBytes} of them. */
+    private ByteBuf encode(MessageLite message, int restBytes, int copiedBytes) {
         int sizeBytes = message.getSerializedSize();
-        int totalBytes = TransportCall.PREFIX_BYTES + sizeBytes;
-        ByteBuf data = allocate(totalBytes);
+        ByteBuf data = allocate(TransportCall.PREFIX_BYTES + sizeBytes + copiedBytes);
         try {
             CodedOutputStream target = CodedOutputStream.newInstance(
-                    data.writeByte(0).writeInt(sizeBytes).nioBuffer(TransportCall.PREFIX_BYTES, sizeBytes));
+                    data.writeByte(0).writeInt(sizeBytes + restBytes).nioBuffer(TransportCall.PREFIX_BYTES, sizeBytes));
             message.writeTo(target);
             target.flush();
-            return data.writerIndex(totalBytes);
+            return data.writerIndex(TransportCall.PREFIX_BYTES + sizeBytes);
         } catch (IOException e) {
             data.release();
             throw new UncheckedIOException(e); // not possible: the buffer has the size of the message
         }
     }
 
-    void send(List<byte[]> fields) {
-        int sizeBytes = 0;
+    void send(MessageLite head, List<SharedEvent> events) {
+        byte[][] fields = new byte[events.size()][];
+        int restBytes = 0;
+        for (int i = 0; i < fields.length; i++) {
+            fields[i] = events.get(i).field();
+            restBytes += fields[i].length;
+        }
+        if (restBytes > SMALL_BYTES_MAX) {
+            send(Unpooled.wrappedBuffer(encode(head, restBytes, 0), Unpooled.wrappedBuffer(fields)));
+            return;
+        }
+        ByteBuf data = encode(head, restBytes, restBytes);
         for (byte[] field : fields) {
-            sizeBytes += field.length;
+            data.writeBytes(field);
         }
-        if (sizeBytes <= SMALL_BYTES_MAX) {
-            ByteBuf data = allocate(TransportCall.PREFIX_BYTES + sizeBytes)
-                    .writeByte(0)
-                    .writeInt(sizeBytes);
-            fields.forEach(data::writeBytes);
-            send(data);
-        } else {
-            byte[] prefix = ByteBuffer.allocate(TransportCall.PREFIX_BYTES)
-                    .put((byte) 0)
-                    .putInt(sizeBytes)
-                    .array();
-            send(Unpooled.wrappedBuffer(
-                    Stream.concat(Stream.of(prefix), fields.stream()).toArray(byte[][]::new)));
-        }
+        send(data);
     }
 
     private ByteBuf allocate(int sizeBytes) {
@@ -176,7 +171,7 @@ final class ResponseSender implements StreamOutput.WriteListener {
                 output.writeData(
                         part, false, (_, isSent) -> call.origin().eventLoop().execute(() -> onWritten.accept(isSent)));
                 if (isLast && isUnary) {
-                    call.close(Refusal.SUCCESS, new Metadata());
+                    call.close(Refusal.SUCCESS);
                 }
             }
 

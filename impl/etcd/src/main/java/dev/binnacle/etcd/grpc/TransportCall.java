@@ -1,68 +1,79 @@
 package dev.binnacle.etcd.grpc;
 
-import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
-import com.google.protobuf.MessageLite;
-import com.google.protobuf.UnsafeByteOperations;
-import io.grpc.Attributes;
-import io.grpc.Grpc;
-import io.grpc.MethodDescriptor.PrototypeMarshaller;
-import io.grpc.ServerCall;
-import io.grpc.ServerMethodDefinition;
+import dev.binnacle.etcd.api.WatchResponse;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import io.netty.handler.codec.http2.Http2Error;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * A call as its handler gets it from any transport: gRPC, the JSON gateway or the simulation. Owned by the event loop
  * of its origin.
  */
-public abstract class TransportCall<Q, R> extends ServerCall<ReceivedMessage<Q>, R> {
+public abstract class TransportCall<Q, R> {
     /** Before each message of gRPC: whether it is compressed (1 byte) and its size (4). */
     public static final int PREFIX_BYTES = 5;
 
-    /** @param method must have a {@link RequestParser} */
-    @SuppressWarnings("unchecked")
-    public static <Q, R> ServerMethodDefinition<ReceivedMessage<Q>, R> typed(ServerMethodDefinition<?, R> method) {
-        return (ServerMethodDefinition<ReceivedMessage<Q>, R>) method;
+    private final MethodDescriptor<Q, R> method;
+    private final CallOrigin origin;
+    private final CallMetadata metadata;
+
+    /** What the client does. */
+    public interface Listener<Q> {
+        default void onMessage(ReceivedMessage<Q> message) {}
+
+        /** The client sends no more messages. */
+        default void onHalfClose() {}
+
+        /** The client can receive more responses. */
+        default void onReady() {}
+
+        /** The transport holds nothing of the call any more. Unless it is cancelled, its status has left. */
+        default void onEnd(boolean isCancelled) {}
     }
 
-    /** Any thread. */
-    public abstract CallOrigin origin();
+    protected TransportCall(MethodDescriptor<Q, R> method, CallOrigin origin, CallMetadata metadata) {
+        this.method = method;
+        this.origin = origin;
+        this.metadata = metadata;
+    }
+
+    public final MethodDescriptor<Q, R> method() {
+        return method;
+    }
+
+    public final CallOrigin origin() {
+        return origin;
+    }
+
+    public final CallMetadata metadata() {
+        return metadata;
+    }
+
+    /** Lets the listener get so many further messages. */
+    public abstract void request(int count);
+
+    /** Sends the headers without waiting for the first response. */
+    public void sendHeaders() {}
+
+    public abstract void sendMessage(R response);
+
+    /** For a watch: sends {@code head} with these events, which other calls share. */
+    @SuppressWarnings("unchecked") // it is the type of the responses
+    public void sendEvents(WatchResponse head, List<SharedEvent> events) {
+        WatchResponse.Builder response = head.toBuilder();
+        events.forEach(event -> response.addEvents(event.message()));
+        sendMessage((R) response.build());
+    }
 
     /** For the next response. Nothing else may be sent until its last part is written. */
     public abstract PartWriter newPartWriter();
 
+    /** Whether the client can receive more responses. */
+    public abstract boolean isReady();
+
+    public abstract void close(Status status);
+
     /** Ends the call without waiting for its client, to free the memory of what that has not read. */
     public abstract void reset(Http2Error error);
-
-    /** Sends a response whose fields are already encoded. Other calls may share the arrays. */
-    public void sendEncoded(List<byte[]> fields) {
-        ByteString message = ByteString.copyFrom(
-                fields.stream().map(UnsafeByteOperations::unsafeWrap).toList());
-        MessageLite prototype =
-                (MessageLite) Objects.requireNonNull(responseMarshaller().getMessagePrototype());
-        try {
-            CodedInputStream input = message.newCodedInput();
-            input.enableAliasing(true);
-            sendMessage(responseMarshaller()
-                    .getMessageClass()
-                    .cast(prototype.getParserForType().parseFrom(input)));
-        } catch (InvalidProtocolBufferException e) {
-            throw new IllegalArgumentException("the fields are no response of this method", e);
-        }
-    }
-
-    private PrototypeMarshaller<R> responseMarshaller() {
-        return (PrototypeMarshaller<R>) getMethodDescriptor().getResponseMarshaller();
-    }
-
-    /** The address of the client, for the log. */
-    @Override
-    public Attributes getAttributes() {
-        return Attributes.newBuilder()
-                .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, origin().remote())
-                .build();
-    }
 }

@@ -7,6 +7,7 @@ import dev.binnacle.etcd.http2.StreamOutput;
 import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.memory.Share;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
@@ -15,12 +16,9 @@ import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
-import io.netty.util.AsciiString;
 import io.netty.util.collection.IntObjectHashMap;
 import io.netty.util.collection.IntObjectMap;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -108,11 +106,6 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
         return requests.containsKey(streamId) || exchanges.containsKey(streamId);
     }
 
-    private static CharSequence get(Http2Headers headers, AsciiString name) {
-        CharSequence value = headers.get(name);
-        return value == null ? AsciiString.EMPTY_STRING : value;
-    }
-
     @Override
     public int onDataRead(ChannelHandlerContext context, int streamId, ByteBuf data, int padding, boolean endOfStream)
             throws Http2Exception {
@@ -129,7 +122,7 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
                 && !partialRequest.memory().tryAddReceived(data.readableBytes())) {
             refuse(context, streamId, LimitedHttpService.NO_MEMORY);
         } else if (partialRequest != null) {
-            read(data, partialRequest.body());
+            partialRequest.body().writeBytes(ByteBufUtil.getBytes(data));
         }
         if (endOfStream) {
             serve(context, streamId);
@@ -150,35 +143,23 @@ final class Http2RequestHandler extends Http2FrameListenerDecorator {
         return removed;
     }
 
-    private static void read(ByteBuf data, ByteArrayOutputStream body) {
-        try {
-            data.readBytes(body, data.readableBytes());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e); // not possible: the stream is in memory
-        }
-    }
-
     private void serve(ChannelHandlerContext context, int streamId) {
         PartialHttpRequest partialRequest = removeRequest(streamId);
         if (partialRequest == null) {
             return; // already refused
         }
+        HttpRequest.HeaderLookup headers = name -> partialRequest
+                .headers()
+                .get(name.equals("host") ? ":authority" : name, "")
+                .toString();
         HttpRequest request = HttpRequest.of(
-                get(partialRequest.headers(), Http2Headers.PseudoHeaderName.METHOD.value())
-                        .toString(),
-                get(partialRequest.headers(), Http2Headers.PseudoHeaderName.PATH.value())
-                        .toString(),
-                name -> header(partialRequest.headers(), name),
+                headers.get(":method"),
+                headers.get(":path"),
+                headers,
                 client,
                 partialRequest.body().toByteArray());
         boolean isHead = request.method().equals(HttpMethod.HEAD.name());
         httpService.service().serve(request, open(context, streamId, isHead));
-    }
-
-    private static String header(Http2Headers headers, String name) {
-        boolean isHost = name.equals("host");
-        return get(headers, isHost ? Http2Headers.PseudoHeaderName.AUTHORITY.value() : AsciiString.of(name))
-                .toString();
     }
 
     private HttpExchange open(ChannelHandlerContext context, int streamId, boolean isHead) {

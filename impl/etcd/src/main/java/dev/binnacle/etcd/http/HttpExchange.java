@@ -2,10 +2,10 @@ package dev.binnacle.etcd.http;
 
 import dev.binnacle.etcd.grpc.CallOrigin;
 import dev.binnacle.etcd.memory.ClientConnection;
+import io.grpc.Status;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import java.net.SocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -23,37 +23,27 @@ import org.slf4j.LoggerFactory;
 public final class HttpExchange {
     private static final Logger LOG = LoggerFactory.getLogger(HttpExchange.class);
 
-    /** gRPC's limit: a client with more unsent bytes is not ready for more. */
+    /** A client with more unsent bytes is not ready for more. */
     private static final int PENDING_BYTES_MAX = 32 * 1024;
 
-    private static final HttpResponse CANCELLED = HttpResponse.of(
-            499, "application/json", "{\"code\":1,\"message\":\"context canceled\"}".getBytes(StandardCharsets.UTF_8));
+    private static final HttpResponse CANCELLED = HttpResponse.error(499, Status.Code.CANCELLED, "context canceled");
 
     /** Receives events of the client during an exchange. */
     public interface ExchangeListener {
         /** The client can receive more chunks. */
-        void onReady();
+        default void onReady() {}
 
         /** The whole response has left this member, or was discarded. */
         default void onResponseWritten() {}
 
         /** The client has disconnected. */
-        void onDisconnect();
+        default void onDisconnect() {}
 
         /** The client has sent a message on the websocket. */
-        void onWebSocketText(byte[] text);
+        default void onWebSocketText(byte[] text) {}
     }
 
-    private static final ExchangeListener NO_LISTENER = new ExchangeListener() {
-        @Override
-        public void onReady() {}
-
-        @Override
-        public void onDisconnect() {}
-
-        @Override
-        public void onWebSocketText(byte[] text) {}
-    };
+    private static final ExchangeListener NO_LISTENER = new ExchangeListener() {};
 
     private final EventExecutor eventLoop;
     private final Executor outputTurn;

@@ -1,10 +1,12 @@
 package dev.binnacle.etcd.http;
 
+import io.grpc.Status;
 import io.netty.handler.codec.DateFormatter;
 import java.nio.charset.StandardCharsets;
 import java.util.Date;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * @param contentType empty for none
@@ -20,6 +22,12 @@ public record HttpResponse(int status, String contentType, byte[] body, Map<Stri
 
     public static HttpResponse text(int status, String body) {
         return of(status, PLAIN_TEXT, body.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** An error in the form of the JSON gateway. The text must need no escapes. */
+    public static HttpResponse error(int status, Status.Code code, @Nullable String text) {
+        String json = "{\"code\":" + code.value() + ",\"message\":\"" + text + "\"}";
+        return of(status, "application/json", json.getBytes(StandardCharsets.UTF_8));
     }
 
     public static HttpResponse empty(int status) {

@@ -110,7 +110,7 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
                 client.commonName().orElse(""),
                 false);
         Http2Server http2 = Http2Server.create(port.streamsMax(), port.pingRules());
-        Http2FrameListener streams = GrpcConnection.serve(
+        Http2FrameListener streams = new GrpcConnection(
                 channel,
                 http2,
                 origin,

@@ -2,7 +2,7 @@ package dev.binnacle.etcd.http;
 
 import dev.binnacle.etcd.memory.MemoryAccount;
 import dev.binnacle.etcd.refusal.Refusal;
-import java.nio.charset.StandardCharsets;
+import io.grpc.Status;
 
 /**
  * The HTTP service of one port.
@@ -12,9 +12,6 @@ import java.nio.charset.StandardCharsets;
  */
 public record LimitedHttpService(HttpService service, int bodyBytesMax, MemoryAccount requestMemory) {
     static final String TOO_MANY_REQUESTS = String.valueOf(Refusal.OVERLOAD.getDescription());
-    static final HttpResponse NO_MEMORY = HttpResponse.of(
-            429,
-            "application/json",
-            ("{\"code\":8,\"message\":\"" + TOO_MANY_REQUESTS + "\"}").getBytes(StandardCharsets.UTF_8));
+    static final HttpResponse NO_MEMORY = HttpResponse.error(429, Status.Code.RESOURCE_EXHAUSTED, TOO_MANY_REQUESTS);
     static final HttpResponse BODY_TOO_LARGE = HttpResponse.text(413, "413 Request Entity Too Large");
 }

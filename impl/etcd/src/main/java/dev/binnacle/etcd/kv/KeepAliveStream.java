@@ -33,7 +33,8 @@ final class KeepAliveStream implements StreamingCall.RequestListener<LeaseKeepAl
 
     KeepAliveStream(StreamingCall<LeaseKeepAliveResponse> stream, Renewer renewer) {
         this.stream = stream;
-        this.pendingCountMax = stream.mayReadAhead() ? PENDING_COUNT_MAX : 1;
+        // Invalid JSON ends its stream at once, which would lose the responses to earlier requests.
+        this.pendingCountMax = stream.isJson() ? 1 : PENDING_COUNT_MAX;
         this.renewer = renewer;
     }
 

@@ -12,9 +12,9 @@ import dev.binnacle.etcd.api.RangeResponse;
 import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.api.TxnResponse;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.MemoryAccount;
-import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.etcd.parts.LargeResponses;
 import dev.binnacle.etcd.rpc.EtcdErrors;
@@ -28,7 +28,6 @@ import dev.binnacle.etcd.service.RequestMapper;
 import dev.binnacle.etcd.service.RequestMetrics;
 import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.etcd.service.ServiceContext;
-import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
@@ -37,7 +36,6 @@ import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.View;
-import io.grpc.ServerServiceDefinition;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -52,12 +50,12 @@ public final class KvService {
     private final RequestMetrics metrics;
     private final ReadExecutor readExecutor;
     private final LargeResponses largeResponses;
-    private final ClientMemory writeMemory;
+
     private final ClientMemory requestMemory;
 
     public KvService(
             ServiceContext context, ReadExecutor readExecutor, LargeResponses largeResponses, MemoryAccount memory) {
-        this.writeMemory = memory.of(Share.WRITES);
+
         this.requestMemory = memory.of(Share.REQUESTS);
         this.member = context.member();
         this.requestMapper = context.requestMapper();
@@ -68,15 +66,14 @@ public final class KvService {
         this.largeResponses = largeResponses;
     }
 
-    public ServerServiceDefinition definition(MethodFactory methods, RangeStreamHandler rangeStreamHandler) {
-        return ServerServiceDefinition.builder(KVGrpc.SERVICE_NAME)
-                .addMethod(methods.unary(KVGrpc.getRangeMethod(), RangeRequest::getSerializable, this::range))
-                .addMethod(methods.stream(KVGrpc.getRangeStreamMethod(), rangeStreamHandler::open))
-                .addMethod(methods.unary(KVGrpc.getPutMethod(), this::put))
-                .addMethod(methods.unary(KVGrpc.getDeleteRangeMethod(), this::deleteRange))
-                .addMethod(methods.unary(KVGrpc.getTxnMethod(), this::txn))
-                .addMethod(methods.unary(KVGrpc.getCompactMethod(), this::compact))
-                .build();
+    public List<ServedMethod<?, ?>> definition(MethodFactory methods, RangeStreamHandler rangeStreamHandler) {
+        return List.of(
+                methods.unary(KVGrpc.getRangeMethod(), RangeRequest::getSerializable, this::range),
+                methods.stream(KVGrpc.getRangeStreamMethod(), rangeStreamHandler::open),
+                methods.unary(KVGrpc.getPutMethod(), this::put),
+                methods.unary(KVGrpc.getDeleteRangeMethod(), this::deleteRange),
+                methods.unary(KVGrpc.getTxnMethod(), this::txn),
+                methods.unary(KVGrpc.getCompactMethod(), this::compact));
     }
 
     private void range(RangeRequest request, UnaryCall<RangeResponse> call) throws InvalidRequestException {
@@ -146,32 +143,10 @@ public final class KvService {
         };
     }
 
-    /**
-     * A write keeps its memory until it is applied, even if its client leaves.
-     *
-     * @param costBytes of its puts, which is more than they add to the index
-     */
-    private void write(
-            UnaryCall<?> call,
-            Command command,
-            long costBytes,
-            int requestBytes,
-            ResponseCallback<StoreResponse> callback) {
-        Reservation memory = writeMemory.newReservation(call.connection());
-        if (!memory.tryAdd(Math.max(costBytes, requestBytes))) {
-            callback.fail(RequestFailure.TOO_MANY_REQUESTS);
-            return;
-        }
-        commandRunner.run(call.withPrincipal(command), requestBytes, (response, failure) -> {
-            memory.release();
-            callback.accept(response, failure);
-        });
-    }
-
     private void put(PutRequest request, UnaryCall<PutResponse> call) throws InvalidRequestException {
         WriteAdmission.requireRoom(member, call, request);
         TxnOp.Put put = requestMapper.put(request);
-        write(
+        commandRunner.write(
                 call,
                 put,
                 WriteAdmission.cost(request),
@@ -183,7 +158,7 @@ public final class KvService {
     private void deleteRange(DeleteRangeRequest request, UnaryCall<DeleteRangeResponse> call)
             throws InvalidRequestException {
         TxnOp.DeleteRange deleteRange = requestMapper.deleteRange(request);
-        write(
+        commandRunner.write(
                 call,
                 deleteRange,
                 0,
@@ -199,7 +174,7 @@ public final class KvService {
         WriteAdmission.requireRoom(member, call, request);
         TxnOp.Txn txn = requestMapper.txn(request);
         if (!txn.isReadOnly()) {
-            write(
+            commandRunner.write(
                     call,
                     txn,
                     WriteAdmission.cost(request),

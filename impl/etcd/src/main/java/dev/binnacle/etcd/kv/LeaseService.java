@@ -12,6 +12,7 @@ import dev.binnacle.etcd.api.LeaseStatus;
 import dev.binnacle.etcd.api.LeaseTimeToLiveRequest;
 import dev.binnacle.etcd.api.LeaseTimeToLiveResponse;
 import dev.binnacle.etcd.api.ResponseHeader;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
 import dev.binnacle.etcd.rpc.LeaseApi;
@@ -35,7 +36,6 @@ import dev.binnacle.store.command.RequestValidator;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.mvcc.View.LeaseInfo;
 import dev.binnacle.store.request.LeaseTimes;
-import io.grpc.ServerServiceDefinition;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -82,15 +82,13 @@ public final class LeaseService {
         this.ttlSecondsMin = ttlSecondsMin;
     }
 
-    public ServerServiceDefinition definition(MethodFactory methods) {
-        return ServerServiceDefinition.builder(LeaseGrpc.SERVICE_NAME)
-                .addMethod(methods.unary(LeaseGrpc.getLeaseGrantMethod(), this::grant))
-                .addMethod(methods.unary(LeaseGrpc.getLeaseRevokeMethod(), this::revoke))
-                .addMethod(methods.stream(
-                        LeaseGrpc.getLeaseKeepAliveMethod(), stream -> new KeepAliveStream(stream, this::renew)))
-                .addMethod(methods.unary(LeaseGrpc.getLeaseTimeToLiveMethod(), this::timeToLive))
-                .addMethod(methods.unary(LeaseGrpc.getLeaseLeasesMethod(), this::leases))
-                .build();
+    public List<ServedMethod<?, ?>> definition(MethodFactory methods) {
+        return List.of(
+                methods.unary(LeaseGrpc.getLeaseGrantMethod(), this::grant),
+                methods.unary(LeaseGrpc.getLeaseRevokeMethod(), this::revoke),
+                methods.stream(LeaseGrpc.getLeaseKeepAliveMethod(), stream -> new KeepAliveStream(stream, this::renew)),
+                methods.unary(LeaseGrpc.getLeaseTimeToLiveMethod(), this::timeToLive),
+                methods.unary(LeaseGrpc.getLeaseLeasesMethod(), this::leases));
     }
 
     private void grant(LeaseGrantRequest request, UnaryCall<LeaseGrantResponse> call) throws InvalidRequestException {
@@ -197,7 +195,7 @@ public final class LeaseService {
         if (request.getKeys()) {
             askWithKeys(leaseId, call, next);
         } else {
-            member.leases().leaseTimeToLive(leaseId, false, call.onResult(next::accept));
+            member.leases().leaseTimeToLive(leaseId, false, call.onResult(next));
         }
     }
 

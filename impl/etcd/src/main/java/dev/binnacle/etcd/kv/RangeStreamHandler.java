@@ -29,6 +29,7 @@ import dev.binnacle.store.mvcc.View;
 import io.grpc.Status;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
@@ -95,11 +96,7 @@ public final class RangeStreamHandler {
 
         @Override
         public void onHalfClose() {
-            if (request == null) {
-                stream.close(EtcdErrors.MISSING_MESSAGE);
-                return;
-            }
-            boolean isSerializable = request.getSerializable();
+            boolean isSerializable = Objects.requireNonNull(request).getSerializable();
             try {
                 RangeQuery query = query(request);
                 stream.authenticate(caller -> {

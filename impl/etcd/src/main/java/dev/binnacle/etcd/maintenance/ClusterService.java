@@ -13,6 +13,7 @@ import dev.binnacle.etcd.api.MemberRemoveResponse;
 import dev.binnacle.etcd.api.MemberUpdateRequest;
 import dev.binnacle.etcd.api.MemberUpdateResponse;
 import dev.binnacle.etcd.api.ResponseHeader;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.MethodFactory;
@@ -22,7 +23,6 @@ import dev.binnacle.etcd.service.ServiceContext;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.members.MemberAddResult;
 import dev.binnacle.store.mvcc.View;
-import io.grpc.ServerServiceDefinition;
 import java.util.List;
 
 /** etcd's Cluster service. As in etcd, its response headers have no revision. */
@@ -35,14 +35,13 @@ public final class ClusterService {
         this.responseMapper = context.responseMapper();
     }
 
-    public ServerServiceDefinition definition(MethodFactory methods) {
-        return ServerServiceDefinition.builder(ClusterGrpc.SERVICE_NAME)
-                .addMethod(methods.unary(ClusterGrpc.getMemberAddMethod(), this::add))
-                .addMethod(methods.unary(ClusterGrpc.getMemberRemoveMethod(), this::remove))
-                .addMethod(methods.unary(ClusterGrpc.getMemberUpdateMethod(), this::update))
-                .addMethod(methods.unary(ClusterGrpc.getMemberListMethod(), this::list))
-                .addMethod(methods.unary(ClusterGrpc.getMemberPromoteMethod(), this::promote))
-                .build();
+    public List<ServedMethod<?, ?>> definition(MethodFactory methods) {
+        return List.of(
+                methods.unary(ClusterGrpc.getMemberAddMethod(), this::add),
+                methods.unary(ClusterGrpc.getMemberRemoveMethod(), this::remove),
+                methods.unary(ClusterGrpc.getMemberUpdateMethod(), this::update),
+                methods.unary(ClusterGrpc.getMemberListMethod(), this::list),
+                methods.unary(ClusterGrpc.getMemberPromoteMethod(), this::promote));
     }
 
     private void add(MemberAddRequest request, UnaryCall<MemberAddResponse> call) throws InvalidRequestException {

@@ -14,6 +14,7 @@ import dev.binnacle.etcd.service.ServiceContext;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.View;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -67,8 +68,7 @@ final class DowngradeHandler {
         return ClusterVersion.of(version);
     }
 
-    private void ifAllowed(
-            ClusterVersion target, UnaryCall<DowngradeResponse> call, UnaryCall.ResultHandler<View> next) {
+    private void ifAllowed(ClusterVersion target, UnaryCall<DowngradeResponse> call, Consumer<View> next) {
         member.linearizableView(call.onView(view -> {
             Matcher cluster = VERSION.matcher(view.clusterVersion());
             if (!cluster.matches()) {
@@ -78,7 +78,7 @@ final class DowngradeHandler {
             } else if (!view.downgradeTarget().isEmpty()) {
                 call.fail(EtcdErrors.DOWNGRADE_IN_PROGRESS);
             } else {
-                next.handle(view);
+                next.accept(view);
             }
         }));
     }

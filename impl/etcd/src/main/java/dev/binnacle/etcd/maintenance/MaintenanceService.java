@@ -15,6 +15,7 @@ import dev.binnacle.etcd.api.MoveLeaderRequest;
 import dev.binnacle.etcd.api.MoveLeaderResponse;
 import dev.binnacle.etcd.api.StatusRequest;
 import dev.binnacle.etcd.api.StatusResponse;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
 import dev.binnacle.etcd.rpc.MemberApi;
@@ -30,7 +31,6 @@ import dev.binnacle.store.Result;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.request.MemberStatus;
-import io.grpc.ServerServiceDefinition;
 import java.util.List;
 
 /** etcd's Maintenance service. */
@@ -51,19 +51,19 @@ public final class MaintenanceService {
         this.metrics = new MaintenanceMetrics(context.metricFactory());
     }
 
-    public ServerServiceDefinition definition(MethodFactory methods) {
-        return ServerServiceDefinition.builder(MaintenanceGrpc.SERVICE_NAME)
-                .addMethod(methods.unary(MaintenanceGrpc.getAlarmMethod(), this::alarm))
-                .addMethod(methods.unary(MaintenanceGrpc.getStatusMethod(), request -> true, this::status))
-                .addMethod(methods.unary(MaintenanceGrpc.getDefragmentMethod(), this::defragment))
-                .addMethod(methods.unary(MaintenanceGrpc.getHashMethod(), this::hash))
-                .addMethod(methods.unary(MaintenanceGrpc.getHashKVMethod(), this::hashKv))
-                .addMethod(methods.unary(MaintenanceGrpc.getMoveLeaderMethod(), this::moveLeader))
-                .addMethod(methods.unary(MaintenanceGrpc.getDowngradeMethod(), downgradeHandler::handle))
-                .addMethod(methods.streamAllowedOnLearner(
+    public List<ServedMethod<?, ?>> definition(MethodFactory methods) {
+        return List.of(
+                methods.unary(MaintenanceGrpc.getAlarmMethod(), this::alarm),
+                methods.unary(MaintenanceGrpc.getStatusMethod(), request -> true, this::status),
+                methods.unary(MaintenanceGrpc.getDefragmentMethod(), this::defragment),
+                methods.unary(MaintenanceGrpc.getHashMethod(), this::hash),
+                methods.unary(MaintenanceGrpc.getHashKVMethod(), this::hashKv),
+                methods.unary(MaintenanceGrpc.getMoveLeaderMethod(), this::moveLeader),
+                methods.unary(MaintenanceGrpc.getDowngradeMethod(), downgradeHandler::handle),
+                methods.stream(
                         MaintenanceGrpc.getSnapshotMethod(),
-                        new SnapshotStreamHandler(member, readExecutor, metrics, methods.responseMemory())::open))
-                .build();
+                        /* isAllowedOnLearner= */ true,
+                        new SnapshotStreamHandler(member, readExecutor, metrics, methods.responseMemory())::open));
     }
 
     private void alarm(AlarmRequest request, UnaryCall<AlarmResponse> call) {

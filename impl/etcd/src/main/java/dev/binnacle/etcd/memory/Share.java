@@ -14,7 +14,7 @@ public enum Share {
     CALLS(5),
     /** Requests that have arrived in part, and reads that wait for their turn. */
     REQUESTS(6),
-    /** Writes until they are applied, with what they will add to the index. */
+    /** Commands until they are applied, with what they will add to the index. */
     WRITES(6),
     /** Responses until they have left the member; of a large one, the positions of its keys. */
     RESPONSES(16),

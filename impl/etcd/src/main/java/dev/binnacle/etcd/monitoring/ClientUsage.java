@@ -4,6 +4,7 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import dev.binnacle.etcd.connection.ClientConnections;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.MemoryAccount;
 import dev.binnacle.etcd.memory.Share;
@@ -12,7 +13,6 @@ import dev.binnacle.etcd.rpc.MethodFactory;
 import dev.binnacle.etcd.service.ReadExecutor;
 import dev.binnacle.tls.ConnectionLimiter;
 import io.grpc.MethodDescriptor;
-import io.grpc.ServerServiceDefinition;
 import io.grpc.protobuf.ProtoUtils;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
@@ -21,7 +21,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -141,14 +140,11 @@ public final class ClientUsage {
                         resource -> gauge.call((double) value.apply(resource).getAsLong(), resource.name)));
     }
 
-    public ServerServiceDefinition definition(MethodFactory methods, ReadExecutor readExecutor) {
-        return ServerServiceDefinition.builder(Objects.requireNonNull(HOLDERS_METHOD.getServiceName()))
-                .addMethod(methods.unary(
-                        HOLDERS_METHOD,
-                        request -> true,
-                        (request, call) ->
-                                call.runOn(readExecutor.of(call.connection()), () -> call.send(describeHolders()))))
-                .build();
+    public List<ServedMethod<?, ?>> definition(MethodFactory methods, ReadExecutor readExecutor) {
+        return List.of(methods.unary(
+                HOLDERS_METHOD,
+                request -> true,
+                (request, call) -> call.runOn(readExecutor.of(call.connection()), () -> call.send(describeHolders()))));
     }
 
     Struct describeHolders() {

@@ -3,18 +3,19 @@ package dev.binnacle.etcd.monitoring;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.UnknownFieldSet;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.rpc.MethodFactory;
 import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.etcd.rpc.UnaryCall;
 import io.grpc.MethodDescriptor;
-import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.protobuf.ProtoUtils;
+import java.util.List;
 
 /**
  * gRPC's standard health service. Only the server as a whole, named by the empty string, has a status, which is always
@@ -38,12 +39,11 @@ public final class HealthService {
 
     private HealthService() {}
 
-    public static ServerServiceDefinition definition(MethodFactory methods) {
-        return ServerServiceDefinition.builder(HealthGrpc.SERVICE_NAME)
-                .addMethod(methods.unary(HealthGrpc.getCheckMethod(), HealthService::check))
-                .addMethod(methods.unary(LIST_METHOD, (request, call) -> call.send(list())))
-                .addMethod(methods.stream(HealthGrpc.getWatchMethod(), HealthWatch::new))
-                .build();
+    public static List<ServedMethod<?, ?>> definition(MethodFactory methods) {
+        return List.of(
+                methods.unary(HealthGrpc.getCheckMethod(), HealthService::check),
+                methods.unary(LIST_METHOD, (request, call) -> call.send(list())),
+                methods.stream(HealthGrpc.getWatchMethod(), HealthWatch::new));
     }
 
     private static void check(HealthCheckRequest request, UnaryCall<HealthCheckResponse> call) {
@@ -83,8 +83,5 @@ public final class HealthService {
             stream.send(response(isServer ? ServingStatus.SERVING : ServingStatus.SERVICE_UNKNOWN));
             stream.requestNext(); // delivers the half-close
         }
-
-        @Override
-        public void onHalfClose() {}
     }
 }

@@ -41,6 +41,10 @@ public final class MonitoringEndpoints implements HttpService {
             Pattern.compile("# TYPE etcd_((?:server_health|server_learner_promote|network_snapshot_(?:send|receive))"
                     + "_(?:success|successes|failures)) gauge");
 
+    public static final PrometheusTextFormatWriter METRICS_FORMAT = PrometheusTextFormatWriter.builder()
+            .setIncludeCreatedTimestamps(false)
+            .build();
+
     private static final Logger LOG = LoggerFactory.getLogger(MonitoringEndpoints.class);
     private static final int GZIP_BUFFER_BYTES = 16 << 10;
     private static final String JSON = "application/json";
@@ -56,9 +60,7 @@ public final class MonitoringEndpoints implements HttpService {
     private final EndpointMetrics metrics;
     private final PrometheusRegistry registry;
     private final Executor scrapeExecutor;
-    private final PrometheusTextFormatWriter writer = PrometheusTextFormatWriter.builder()
-            .setIncludeCreatedTimestamps(false)
-            .build();
+
     private final Map<String, List<HealthCheck>> checksByPath = new LinkedHashMap<>();
     private final boolean hasVersion;
     private final BooleanSupplier acceptsCalls;
@@ -127,7 +129,7 @@ public final class MonitoringEndpoints implements HttpService {
         ByteArrayOutputStream text = new ByteArrayOutputStream(256 * 1024);
         ByteArrayOutputStream body = new ByteArrayOutputStream(64 * 1024);
         try (OutputStream out = isCompressed ? new QuickGzip(body) : body) {
-            writer.write(text, registry.scrape());
+            METRICS_FORMAT.write(text, registry.scrape());
             out.write(COUNTERS_WITHOUT_SUFFIX
                     .matcher(text.toString(StandardCharsets.UTF_8))
                     .replaceAll("# TYPE etcd_$1 counter")
@@ -140,7 +142,7 @@ public final class MonitoringEndpoints implements HttpService {
         } finally {
             metrics.scrapeEnded();
         }
-        HttpResponse response = HttpResponse.of(200, writer.getContentType(), body.toByteArray());
+        HttpResponse response = HttpResponse.of(200, METRICS_FORMAT.getContentType(), body.toByteArray());
         return isCompressed ? response.with("content-encoding", "gzip") : response;
     }
 

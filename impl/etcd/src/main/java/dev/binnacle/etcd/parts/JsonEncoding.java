@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import com.google.protobuf.MessageOrBuilder;
 import com.google.protobuf.util.JsonFormat;
 import dev.binnacle.etcd.api.Event;
 import dev.binnacle.etcd.api.KeyValue;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** A large message as the JSON gateway sends it. The text is the same as that of a message that is printed at once. */
 public final class JsonEncoding {
     /** As in etcd, uses the field names of the .proto files and omits fields with default values. */
-    public static final JsonFormat.Printer PRINTER =
+    private static final JsonFormat.Printer PRINTER =
             JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
     /** The names and numbers of an event with two states. */
@@ -66,7 +67,7 @@ public final class JsonEncoding {
         return text.substring(1, text.length() - 1);
     }
 
-    private static String print(Message message) {
+    public static String print(MessageOrBuilder message) {
         try {
             return PRINTER.print(message);
         } catch (InvalidProtocolBufferException e) {

@@ -19,12 +19,10 @@ final class MessageParts {
 
     private record Place(int section, int item) {}
 
-    /** @param partSizeBytes a part is larger only if it has a single large item */
-    MessageParts(List<Section> sections, long partSizeBytes) {
-        this(sections, partSizeBytes, UnaryOperator.identity());
-    }
-
-    /** @param lastStep takes over each encoded part on the thread that has read it, and returns what is sent */
+    /**
+     * @param partSizeBytes a part is larger only if it has a single large item
+     * @param lastStep takes over each encoded part on the thread that has read it, and returns what is sent
+     */
     MessageParts(List<Section> sections, long partSizeBytes, UnaryOperator<ByteBuf> lastStep) {
         this.lastStep = lastStep;
         this.sections = sections;

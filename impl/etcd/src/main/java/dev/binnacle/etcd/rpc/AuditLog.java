@@ -7,10 +7,9 @@ import dev.binnacle.etcd.api.AuthGrpc;
 import dev.binnacle.etcd.api.AuthenticateRequest;
 import dev.binnacle.etcd.api.ClusterGrpc;
 import dev.binnacle.etcd.api.MaintenanceGrpc;
+import dev.binnacle.etcd.grpc.TransportCall;
 import dev.binnacle.store.StoreError;
-import io.grpc.Grpc;
 import io.grpc.MethodDescriptor;
-import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.Map;
@@ -78,7 +77,7 @@ final class AuditLog {
     }
 
     /** @param isAdmitted whether the caller was allowed to use the method */
-    void record(ServerCall<?, ?> call, String user, @Nullable Object request, boolean isAdmitted, Status status) {
+    void record(TransportCall<?, ?> call, String user, @Nullable Object request, boolean isAdmitted, Status status) {
         if (request instanceof AuthenticateRequest login) {
             // Clients that have a password log in even while authentication is disabled.
             if (!status.isOk() && !status.equals(EtcdErrors.of(StoreError.AUTH_NOT_ENABLED))) {
@@ -92,7 +91,7 @@ final class AuditLog {
     }
 
     private synchronized void recordRefusal(
-            ServerCall<?, ?> call, String user, @Nullable Object request, Status status) {
+            TransportCall<?, ?> call, String user, @Nullable Object request, Status status) {
         long nowNs = clockNs.getAsLong();
         if (nowNs - intervalStartNs >= INTERVAL_NS) {
             intervalStartNs = nowNs;
@@ -108,12 +107,12 @@ final class AuditLog {
     }
 
     private static void write(
-            LoggingEventBuilder line, ServerCall<?, ?> call, String user, @Nullable Object request, Status status) {
+            LoggingEventBuilder line, TransportCall<?, ?> call, String user, @Nullable Object request, Status status) {
         line.addKeyValue("user", escaped(user))
-                .addKeyValue("remote", call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR))
+                .addKeyValue("remote", call.origin().remote())
                 .addKeyValue("request", request instanceof Message message ? describe(message) : "")
                 .addKeyValue("result", status.isOk() ? "OK" : escaped(String.valueOf(status.getDescription())))
-                .log("audit: {}", ACTIONS.get(call.getMethodDescriptor().getFullMethodName()));
+                .log("audit: {}", ACTIONS.get(call.method().getFullMethodName()));
     }
 
     /** Each field is shortened by itself, so that a long name cannot hide the role that it gets. */

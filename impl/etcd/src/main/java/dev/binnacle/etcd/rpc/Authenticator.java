@@ -1,6 +1,5 @@
 package dev.binnacle.etcd.rpc;
 
-import dev.binnacle.etcd.grpc.CallMetadata;
 import dev.binnacle.etcd.grpc.TransportCall;
 import dev.binnacle.etcd.rpc.MethodAccess.Moment;
 import dev.binnacle.etcd.token.AuthenticationConfig;
@@ -10,19 +9,16 @@ import dev.binnacle.etcd.token.VerifiedIdentity;
 import dev.binnacle.store.AuthUser;
 import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.mvcc.View;
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Admits calls: it reads their {@link Credentials}, waits for the state that {@link MethodAccess} names, and checks
  * there whether the caller may use the method at all.
  */
 public final class Authenticator {
-    private static final String BEARER_PREFIX = "Bearer ";
 
     private final MemberApi member;
     private final TokenProvider tokenProvider;
@@ -55,10 +51,13 @@ public final class Authenticator {
                 || (rules.user(AuthUser.ROOT) != null && MethodAccess.of(method).right() == MethodAccess.Right.ROOT);
     }
 
-    Credentials credentials(TransportCall<?, ?> call, Metadata headers) {
-        boolean trustsCertificate = authenticatesByCertificate && !headers.containsKey(CallMetadata.GATEWAY);
+    Credentials credentials(TransportCall<?, ?> call) {
+        boolean trustsCertificate =
+                authenticatesByCertificate && !call.metadata().isFromGateway();
         return new Credentials(
-                tokenProvider, token(headers), trustsCertificate ? call.origin().commonName() : "");
+                tokenProvider,
+                call.metadata().token(),
+                trustsCertificate ? call.origin().commonName() : "");
     }
 
     /** Calls back with OK or the refusal, at once or on a thread of the member. */
@@ -93,13 +92,5 @@ public final class Authenticator {
 
     private static Status judge(MethodAccess access, Credentials caller, View view) {
         return access.check(caller, view).map(EtcdErrors::of).orElse(Status.OK);
-    }
-
-    private static @Nullable String token(Metadata headers) {
-        String token = headers.get(CallMetadata.TOKEN);
-        if (token == null) {
-            token = headers.get(CallMetadata.AUTHORIZATION);
-        }
-        return token != null && token.startsWith(BEARER_PREFIX) ? token.substring(BEARER_PREFIX.length()) : token;
     }
 }

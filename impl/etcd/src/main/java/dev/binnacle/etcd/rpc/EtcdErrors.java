@@ -87,7 +87,7 @@ public final class EtcdErrors {
             "etcdserver: the request was executed, but its response exceeds the 2 GiB of a gRPC message;"
                     + " read the keys in pages or with RangeStream, and watch with fragments");
     static final Status INTERNAL_ERROR = Refusal.INTERNAL_ERROR.status(Code.INTERNAL, "etcdserver: internal error");
-    public static final Status MISSING_MESSAGE =
+    static final Status MISSING_MESSAGE =
             invalid(Code.INTERNAL, "the call needs one request message, but received none");
 
     static final Status SECOND_MESSAGE =
@@ -117,11 +117,13 @@ public final class EtcdErrors {
         return "rpc error: code = " + goCodeName(error.getCode()) + " desc = " + error.getDescription();
     }
 
-    /** Formats PERMISSION_DENIED as {@code PermissionDenied}. */
-    private static String goCodeName(Code code) {
-        return Arrays.stream(code.name().split("_"))
-                .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
-                .collect(Collectors.joining());
+    /** Formats a code as Go's gRPC does: OK, Canceled, InvalidArgument. */
+    static String goCodeName(Code code) {
+        return code == Code.OK
+                ? "OK"
+                : Arrays.stream(code.name().replace("CANCELLED", "CANCELED").split("_"))
+                        .map(word -> word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT))
+                        .collect(Collectors.joining());
     }
 
     /** The cancel reason of a watch that was not created. */

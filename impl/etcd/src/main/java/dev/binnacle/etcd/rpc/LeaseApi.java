@@ -7,7 +7,7 @@ import java.util.List;
 
 /** The requests about leases that are not replicated. The rules of {@link MemberApi} apply. */
 public interface LeaseApi {
-    /** The leader does not accept a login, or is of an earlier release and cannot judge it. */
+    /** The leader does not accept a login. */
     long NOT_ACCEPTED = -1;
 
     /**

@@ -1,7 +1,6 @@
 package dev.binnacle.etcd.rpc;
 
-import io.grpc.Grpc;
-import io.grpc.ServerCall;
+import dev.binnacle.etcd.grpc.TransportCall;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -29,7 +28,7 @@ final class RefusalLog {
         return overloads.sum();
     }
 
-    void record(ServerCall<?, ?> call, Status status, long nowNs) {
+    void record(TransportCall<?, ?> call, Status status, long nowNs) {
         String remedy = status.isOk() ? "" : remedyFor(status);
         if (!remedy.isEmpty()) {
             if (isOverload(status) || status.equals(EtcdErrors.RESPONSE_MEMORY_FULL)) {
@@ -62,7 +61,7 @@ final class RefusalLog {
                 : "";
     }
 
-    private synchronized void write(ServerCall<?, ?> call, Status status, String remedy, long nowNs) {
+    private synchronized void write(TransportCall<?, ?> call, Status status, String remedy, long nowNs) {
         Logged last = logged.get(status.getCode());
         if (last != null && nowNs - last.atNs < INTERVAL_NS) {
             logged.put(status.getCode(), new Logged(last.atNs, last.omittedCount + 1));
@@ -70,8 +69,8 @@ final class RefusalLog {
         }
         logged.put(status.getCode(), new Logged(nowNs, 0));
         LOG.atWarn()
-                .addKeyValue("method", "/" + call.getMethodDescriptor().getFullMethodName())
-                .addKeyValue("remote", call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR))
+                .addKeyValue("method", "/" + call.method().getFullMethodName())
+                .addKeyValue("remote", call.origin().remote())
                 .addKeyValue("refusals-not-logged", last == null ? 0 : last.omittedCount)
                 .log("refused a request: {} ({})", status.getDescription(), remedy);
     }

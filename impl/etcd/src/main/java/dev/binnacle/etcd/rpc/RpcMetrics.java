@@ -13,12 +13,10 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongFunction;
-import java.util.regex.Pattern;
 
 /** Metrics of gRPC calls. They have etcd's names, so etcd's dashboards and alerts work unchanged. */
 public final class RpcMetrics {
@@ -26,10 +24,9 @@ public final class RpcMetrics {
     private static final int CLIENT_VERSIONS_MAX = 100;
 
     private static final String[] METHOD_LABELS = {"grpc_type", "grpc_service", "grpc_method"};
-    private static final Duration SLOW_CALL_DEFAULT = Duration.ofMillis(300);
-    private static final Pattern WORD_END = Pattern.compile("_?([A-Z])([A-Z]*)");
+
     private static final List<String> CODE_LABELS =
-            Arrays.stream(Status.Code.values()).map(RpcMetrics::camelCase).toList();
+            Arrays.stream(Status.Code.values()).map(EtcdErrors::goCodeName).toList();
 
     private final Counter started;
     private final Counter handled;
@@ -44,20 +41,11 @@ public final class RpcMetrics {
     private final CounterDataPoint sentBytes;
     private final Map<String, CounterDataPoint> clientRequestsByKind = new ConcurrentHashMap<>();
 
-    /** Measures single calls, and logs those that take longer than 300 ms. */
-    public RpcMetrics(PrometheusRegistry registry) {
-        this(registry, false, SLOW_CALL_DEFAULT);
-    }
-
     /**
      * @param measuresStreams whether the duration of streams is measured, too
      * @param slowCallMin single calls that take longer are logged
+     * @param waits as {@link MemberApi#waitsDuring}
      */
-    public RpcMetrics(PrometheusRegistry registry, boolean measuresStreams, Duration slowCallMin) {
-        this(registry, measuresStreams, slowCallMin, durationNs -> RequestWaits.NONE);
-    }
-
-    /** @param waits as {@link MemberApi#waitsDuring} */
     public RpcMetrics(
             PrometheusRegistry registry,
             boolean measuresStreams,
@@ -98,9 +86,9 @@ public final class RpcMetrics {
         String type = typeLabel(method.getType());
         String service = String.valueOf(method.getServiceName());
         String name = String.valueOf(method.getBareMethodName());
-        CounterDataPoint[] handledByCode = CODE_LABELS.stream()
+        List<CounterDataPoint> handledByCode = CODE_LABELS.stream()
                 .map(code -> handled.labelValues(type, service, name, code))
-                .toArray(CounterDataPoint[]::new);
+                .toList();
         MethodMetrics metrics = new MethodMetrics(
                 started.labelValues(type, service, name),
                 received.labelValues(type, service, name),
@@ -109,14 +97,17 @@ public final class RpcMetrics {
                 method.getType() == MethodDescriptor.MethodType.UNARY || measuresStreams
                         ? handlingSeconds.labelValues(type, service, name)
                         : null,
-                slowCalls);
+                slowCalls,
+                new RefusalLog());
         methods.add(metrics);
         return metrics;
     }
 
     /** How many calls were refused because the member had too much to do or to send. */
     public long overloadCount() {
-        return methods.stream().mapToLong(MethodMetrics::overloadCount).sum();
+        return methods.stream()
+                .mapToLong(method -> method.refusals().overloadCount())
+                .sum();
     }
 
     private static String typeLabel(MethodDescriptor.MethodType type) {
@@ -126,16 +117,6 @@ public final class RpcMetrics {
             case SERVER_STREAMING -> "server_stream";
             case BIDI_STREAMING -> "bidi_stream";
         };
-    }
-
-    /** Formats a code as Go's gRPC does: OK, Canceled, InvalidArgument. */
-    private static String camelCase(Status.Code code) {
-        if (code == Status.Code.OK) {
-            return "OK";
-        }
-        String name = code == Status.Code.CANCELLED ? "CANCELED" : code.name();
-        return WORD_END.matcher(name)
-                .replaceAll(word -> word.group(1) + word.group(2).toLowerCase(Locale.ROOT));
     }
 
     void countClientRequest(String type, String version) {

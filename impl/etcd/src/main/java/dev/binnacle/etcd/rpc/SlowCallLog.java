@@ -12,9 +12,8 @@ import dev.binnacle.etcd.api.RangeResponse;
 import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.api.TxnResponse;
+import dev.binnacle.etcd.grpc.TransportCall;
 import dev.binnacle.statemachine.request.RequestWaits;
-import io.grpc.Grpc;
-import io.grpc.ServerCall;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -34,7 +33,7 @@ final class SlowCallLog {
 
     /** @param response null if the call failed; without its keys if it is sent in parts */
     static void write(
-            ServerCall<?, ?> call,
+            TransportCall<?, ?> call,
             @Nullable Object request,
             @Nullable Object response,
             long responseSizeBytes,
@@ -51,8 +50,8 @@ final class SlowCallLog {
                 .addKeyValue("waited for peers", waits.peersMs() + "ms")
                 .addKeyValue("waited for store", waits.storeMs() + "ms")
                 .addKeyValue("paused", waits.pausedMs() + "ms")
-                .addKeyValue("remote", call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR))
-                .addKeyValue("response type", "/" + call.getMethodDescriptor().getFullMethodName())
+                .addKeyValue("remote", call.origin().remote())
+                .addKeyValue("response type", "/" + call.method().getFullMethodName())
                 .addKeyValue("request count", isKnown ? requestCount(request, response) : UNKNOWN)
                 .addKeyValue("request size", isKnown ? sizeOf(request) : UNKNOWN)
                 .addKeyValue("response count", isKnown ? responseCount(response) : UNKNOWN)

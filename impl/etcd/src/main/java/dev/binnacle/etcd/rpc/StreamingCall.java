@@ -1,58 +1,38 @@
 package dev.binnacle.etcd.rpc;
 
+import dev.binnacle.etcd.api.WatchResponse;
+import dev.binnacle.etcd.grpc.SharedEvent;
 import dev.binnacle.etcd.grpc.TransportCall;
-import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.token.Credentials;
-import io.grpc.Metadata;
 import io.grpc.Status;
-import io.netty.util.concurrent.EventExecutor;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The server's side of a streaming call. Owned by the event loop of its connection; only {@link #onEventLoop},
  * {@link #runOn} and {@link #closeAsync} may be called on other threads.
  */
-public final class StreamingCall<R> {
-    private static final Logger LOG = LoggerFactory.getLogger(StreamingCall.class);
+public final class StreamingCall<R> extends ServedCall<R> {
 
-    private final TransportCall<?, R> serverCall;
-    private final EventExecutor eventLoop;
-
-    private final MethodMetrics metrics;
-    private final Authenticator authenticator;
-    private final Metadata headers;
-
-    private final long startNs = System.nanoTime();
-    private boolean hasSentHeaders;
     private boolean isClosed;
     private Runnable onClose = () -> {};
     private Consumer<Status> beforeStatus = status -> {};
 
-    StreamingCall(
-            TransportCall<?, R> serverCall, MethodMetrics metrics, Authenticator authenticator, Metadata headers) {
-        this.serverCall = serverCall;
-        this.eventLoop = serverCall.origin().eventLoop();
-        this.metrics = metrics;
-        this.authenticator = authenticator;
-        this.headers = headers;
+    StreamingCall(TransportCall<?, R> transport, MethodMetrics metrics, Authenticator authenticator) {
+        super(transport, metrics, authenticator);
     }
 
     /** Counts responses of this stream in {@code memory}. */
     public UnreadResponses countResponsesIn(ClientMemory memory) {
-        return new UnreadResponses(memory, serverCall, () -> close(EtcdErrors.RESPONSE_MEMORY_FULL));
-    }
-
-    public ClientConnection connection() {
-        return serverCall.origin().connection();
+        return new UnreadResponses(memory, transport, () -> close(EtcdErrors.RESPONSE_MEMORY_FULL));
     }
 
     /** Memory for which the stream is reset with {@code status} if its client stalls. */
@@ -60,13 +40,9 @@ public final class StreamingCall<R> {
         return memory.newReservation(connection(), eventLoop, () -> reset(status));
     }
 
-    boolean requiresLeader() {
-        return CallPreconditions.requiresLeader(headers);
-    }
-
     /** What the caller has shown. Nothing has judged it yet. */
     public Credentials credentials() {
-        return authenticator.credentials(serverCall, headers);
+        return authenticator.credentials(transport);
     }
 
     /**
@@ -74,12 +50,12 @@ public final class StreamingCall<R> {
      * caller may not call this method.
      */
     public void authenticate(Consumer<Credentials> next) {
-        authenticate((caller, error) -> {
-            if (AuditLog.covers(serverCall.getMethodDescriptor())) {
+        authenticate(credentials(), (caller, error) -> {
+            if (AuditLog.covers(method())) {
                 authenticator
                         .auditLog()
                         .record(
-                                serverCall,
+                                transport,
                                 caller.login().user(),
                                 null,
                                 error == null,
@@ -94,28 +70,18 @@ public final class StreamingCall<R> {
     }
 
     /**
-     * Authenticates the caller for handlers that respond to a rejection themselves. Calls back immediately while
-     * authentication is disabled, unless a token suggests that this member is behind.
+     * Authenticates the caller for handlers that respond to a rejection themselves. Calls back, with the error if there
+     * is one, immediately while authentication is disabled, unless a token suggests that this member is behind.
      */
-    public void authenticate(AuthenticationCallback callback) {
-        authenticate(credentials(), callback);
-    }
-
-    public void authenticate(Credentials caller, AuthenticationCallback callback) {
-        if (caller.hasToken() || authenticator.isRequired(serverCall.getMethodDescriptor())) {
+    public void authenticate(Credentials caller, BiConsumer<Credentials, @Nullable Status> callback) {
+        if (caller.hasToken() || authenticator.isRequired(method())) {
             authenticator.admit(
-                    serverCall.getMethodDescriptor(),
+                    method(),
                     caller,
                     status -> onEventLoop(() -> callback.accept(caller, status.isOk() ? null : status)));
         } else {
             callback.accept(caller, null);
         }
-    }
-
-    /** Receives the credentials of the caller, and the error if the call is rejected. */
-    @FunctionalInterface
-    public interface AuthenticationCallback {
-        void accept(Credentials caller, @Nullable Status error);
     }
 
     /** Runs {@code task} once when the stream ends for any reason. */
@@ -134,7 +100,7 @@ public final class StreamingCall<R> {
 
     /** Whether the client can receive more responses. {@link RequestListener#onReady} is called when it can again. */
     public boolean isReady() {
-        return !isClosed && serverCall.isReady();
+        return !isClosed && transport.isReady();
     }
 
     public boolean isClosed() {
@@ -142,87 +108,62 @@ public final class StreamingCall<R> {
     }
 
     public void send(R response) {
-        if (isClosed) {
-            return;
-        }
-        sendHeaders();
-        serverCall.sendMessage(response);
-        metrics.countSent();
-    }
-
-    /** As {@link #send}, for a response whose fields are already encoded. Other streams may share the arrays. */
-    public void sendEncoded(List<byte[]> fields) {
         if (!isClosed) {
-            sendHeaders();
-            serverCall.sendEncoded(fields);
-            metrics.countSent();
+            transport.sendMessage(response);
+            metrics.sent().inc();
         }
     }
 
-    /**
-     * Whether a request may be read before the earlier ones have responses. Invalid JSON ends its stream at once, which
-     * would lose them.
-     */
-    public boolean mayReadAhead() {
-        return !isJson();
-    }
-
-    public boolean isJson() {
-        return serverCall.origin().isJson();
+    /** See {@link TransportCall#sendEvents}. */
+    public void sendEvents(WatchResponse head, List<SharedEvent> events) {
+        if (!isClosed) {
+            transport.sendEvents(head, events);
+            metrics.sent().inc();
+        }
     }
 
     /** For the next response. Nothing else may be sent until its last part is written. */
     public PartChannel openPartChannel(Reservation memory) {
         sendHeaders();
-        metrics.countSent();
-        return PartChannel.of(serverCall, memory);
+        return newPartChannel(memory);
     }
 
     /** Requests one more message from the client. */
     public void requestNext() {
         if (!isClosed) {
-            serverCall.request(1);
+            transport.request(1);
         }
     }
 
     /** Sends the headers, if not sent yet, without waiting for the first response. */
     public void sendHeaders() {
-        if (!hasSentHeaders) {
-            hasSentHeaders = true;
-            serverCall.sendHeaders(new Metadata());
-        }
+        transport.sendHeaders();
     }
 
     public void close(Status cause) {
-        Status status = Refusal.forMethod(serverCall.getMethodDescriptor().getFullMethodName(), cause);
+        Status status = Refusal.forMethod(method().getFullMethodName(), cause);
         if (!isClosed) {
             Consumer<Status> task = beforeStatus;
             beforeStatus = _ -> {}; // if the task fails, the stream is closed without it
             task.accept(status);
         }
         if (markClosed(status.getCode())) {
-            metrics.logIfRefused(serverCall, cause, System.nanoTime());
-            serverCall.close(status, new Metadata());
+            metrics.refusals().record(transport, cause, System.nanoTime());
+            transport.close(status);
         }
     }
 
     /** Ends a new stream, and returns the listener for its {@link StreamHandler}. */
     public <Q> RequestListener<Q> refuse(Status status) {
         close(status);
-        return new RequestListener<>() {
-            @Override
-            public void onMessage(Q message) {}
-
-            @Override
-            public void onHalfClose() {}
-        };
+        return _ -> {};
     }
 
     /** As {@link #close}, but the client does not receive what it has not read yet, and its memory is freed. */
     private void reset(Status status) {
         beforeStatus = _ -> {};
         close(status);
-        eventLoop.execute(() -> serverCall.reset(Refusal.WATCH_NOT_READ.reset())); // after the status
+        eventLoop.execute(() -> transport.reset(Refusal.WATCH_NOT_READ.reset())); // after the status
     }
 
     /** The client has cancelled the call or disconnected. */
@@ -247,16 +188,16 @@ public final class StreamingCall<R> {
 
     /** Runs {@code task} on the event loop. May be called on any thread. If the task throws, the stream ends. */
     public void onEventLoop(Runnable task) {
-        try {
-            eventLoop.execute(() -> runGuarded(task));
-        } catch (RejectedExecutionException e) {
-            LOG.debug("event loop already stopped", e); // all connections are closed
-        }
+        tryPost(() -> runGuarded(task));
+    }
+
+    public void after(long delayNs, Runnable task) {
+        var _ = eventLoop.schedule(() -> runGuarded(task), delayNs, TimeUnit.NANOSECONDS);
     }
 
     /** Runs {@code step}, which sends responses, in the turn of the connection. If it throws, the stream ends. */
     public void inTurn(Runnable step) {
-        serverCall.origin().outputTurn().execute(() -> runGuarded(step));
+        transport.origin().outputTurn().execute(() -> runGuarded(step));
     }
 
     /** Runs {@code task} on a thread of {@code executor}. If the task throws, the stream ends. */
@@ -265,7 +206,7 @@ public final class StreamingCall<R> {
             try {
                 task.run();
             } catch (RuntimeException | Error e) {
-                closeAsync(UnexpectedFailures.report(serverCall, e));
+                closeAsync(report(e));
             }
         });
     }
@@ -274,7 +215,7 @@ public final class StreamingCall<R> {
         try {
             task.run();
         } catch (RuntimeException | Error e) {
-            close(UnexpectedFailures.report(serverCall, e));
+            close(report(e));
         }
     }
 
@@ -283,7 +224,7 @@ public final class StreamingCall<R> {
         void onMessage(Q message);
 
         /** The client sends no more messages. */
-        void onHalfClose();
+        default void onHalfClose() {}
 
         /** The client can receive more responses. */
         default void onReady() {}

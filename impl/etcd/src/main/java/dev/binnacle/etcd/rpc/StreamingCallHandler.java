@@ -1,79 +1,58 @@
 package dev.binnacle.etcd.rpc;
 
 import dev.binnacle.etcd.grpc.ReceivedMessage;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.grpc.TransportCall;
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
-import io.grpc.ServerCall;
-import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 
 /**
  * Serves the calls of one method that is streaming or may take long. All methods run on the event loop of the call's
  * connection.
  */
-final class StreamingCallHandler<Q, R> implements ServerCallHandler<ReceivedMessage<Q>, R> {
-    private final CallPreconditions preconditions;
-    private final MethodMetrics metrics;
-    private final boolean isAllowedOnLearner;
-    private final StreamingCallRegistry streamingCalls;
-
-    private final StreamingCall.StreamHandler<Q, R> handler;
-
-    StreamingCallHandler(
-            CallPreconditions preconditions,
-            MethodMetrics metrics,
-            boolean isAllowedOnLearner,
-            StreamingCallRegistry streamingCalls,
-            StreamingCall.StreamHandler<Q, R> handler) {
-        this.preconditions = preconditions;
-        this.metrics = metrics;
-        this.isAllowedOnLearner = isAllowedOnLearner;
-        this.streamingCalls = streamingCalls;
-
-        this.handler = handler;
-    }
-
+record StreamingCallHandler<Q, R>(
+        CallPreconditions preconditions,
+        MethodMetrics metrics,
+        boolean isAllowedOnLearner,
+        StreamingCallRegistry streamingCalls,
+        StreamingCall.StreamHandler<Q, R> handler)
+        implements ServedMethod.Handler<Q, R> {
     @Override
-    public ServerCall.Listener<ReceivedMessage<Q>> startCall(
-            ServerCall<ReceivedMessage<Q>, R> serverCall, Metadata headers) {
-        metrics.countStarted();
-        StreamingCall<R> stream =
-                new StreamingCall<>((TransportCall<Q, R>) serverCall, metrics, preconditions.authenticator(), headers);
-        boolean isUnary = serverCall.getMethodDescriptor().getType() == MethodType.UNARY; // one that may take long
-        Status error = preconditions.check(headers, isUnary ? "unary" : "stream", isAllowedOnLearner);
+    public TransportCall.Listener<Q> start(TransportCall<Q, R> transport) {
+        StreamingCall<R> stream = new StreamingCall<>(transport, metrics, preconditions.authenticator());
+        boolean isUnary = transport.method().getType() == MethodType.UNARY; // one that may take long
+        Status error = preconditions.check(transport.metadata(), isUnary ? "unary" : "stream", isAllowedOnLearner);
         if (error != null) {
             stream.close(error);
-            return new ServerCall.Listener<>() {};
+            return new TransportCall.Listener<>() {};
         }
         streamingCalls.add(stream);
         stream.requestNext();
-        return new StreamRequestListener(
-                stream,
-                handler.open(stream),
-                serverCall.getMethodDescriptor().getType().clientSendsOneMessage());
+        return new StreamRequestListener(stream, handler.open(stream));
     }
 
-    private final class StreamRequestListener extends ServerCall.Listener<ReceivedMessage<Q>> {
+    private final class StreamRequestListener implements TransportCall.Listener<Q> {
         private final StreamingCall<R> stream;
         private final StreamingCall.RequestListener<Q> requests;
-        private final boolean takesOneMessage;
+
         private boolean hasReceived;
 
-        StreamRequestListener(
-                StreamingCall<R> stream, StreamingCall.RequestListener<Q> requests, boolean takesOneMessage) {
-            this.takesOneMessage = takesOneMessage;
+        StreamRequestListener(StreamingCall<R> stream, StreamingCall.RequestListener<Q> requests) {
             this.stream = stream;
             this.requests = requests;
         }
 
+        private boolean takesOneMessage() {
+            return stream.transport.method().getType().clientSendsOneMessage();
+        }
+
         @Override
         public void onMessage(ReceivedMessage<Q> received) {
-            metrics.countReceived();
+            metrics.received().inc();
             Q message = received.message();
             if (message == null) {
                 stream.close(received.error());
-            } else if (takesOneMessage && hasReceived) {
+            } else if (hasReceived && takesOneMessage()) {
                 stream.close(EtcdErrors.SECOND_MESSAGE);
             } else if (!stream.isClosed()) {
                 hasReceived = true;
@@ -83,7 +62,9 @@ final class StreamingCallHandler<Q, R> implements ServerCallHandler<ReceivedMess
 
         @Override
         public void onHalfClose() {
-            if (!stream.isClosed()) {
+            if (!hasReceived && takesOneMessage()) {
+                stream.close(EtcdErrors.MISSING_MESSAGE);
+            } else if (!stream.isClosed()) {
                 stream.runGuarded(requests::onHalfClose);
             }
         }
@@ -94,13 +75,10 @@ final class StreamingCallHandler<Q, R> implements ServerCallHandler<ReceivedMess
         }
 
         @Override
-        public void onCancel() {
-            stream.onCancel();
-            requests.onEnd();
-        }
-
-        @Override
-        public void onComplete() {
+        public void onEnd(boolean isCancelled) {
+            if (isCancelled) {
+                stream.onCancel();
+            }
             requests.onEnd();
         }
     }

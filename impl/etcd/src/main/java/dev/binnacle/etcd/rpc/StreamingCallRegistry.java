@@ -34,7 +34,7 @@ public final class StreamingCallRegistry {
     /** Ends the streams whose clients require a leader. */
     void closeRequiringLeader() {
         for (StreamingCall<?> stream : streams.values()) {
-            if (stream.requiresLeader()) {
+            if (stream.transport.metadata().requiresLeader()) {
                 stream.closeAsync(EtcdErrors.NO_LEADER);
             }
         }

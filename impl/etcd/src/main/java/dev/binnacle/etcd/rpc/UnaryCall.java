@@ -2,7 +2,6 @@ package dev.binnacle.etcd.rpc;
 
 import com.google.protobuf.MessageLite;
 import dev.binnacle.etcd.grpc.TransportCall;
-import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.refusal.Refusal;
@@ -15,9 +14,7 @@ import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.View;
-import io.grpc.Metadata;
 import io.grpc.Status;
-import io.netty.util.concurrent.EventExecutor;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -30,24 +27,19 @@ import org.slf4j.LoggerFactory;
  * The response to one unary call. May be given on any thread, but is written on the event loop of the connection: the
  * member's thread only enqueues it, and the responses of a batch are flushed together.
  */
-public final class UnaryCall<R> {
+public final class UnaryCall<R> extends ServedCall<R> {
     private static final Logger LOG = LoggerFactory.getLogger(UnaryCall.class);
 
     /** Bounds the repetitions of a command that changes of users or roles overtake. */
     private static final int ATTEMPTS_MAX = 10;
 
-    private final TransportCall<?, R> serverCall;
-    private final EventExecutor eventLoop;
-    private final MethodMetrics metrics;
     private final UnreadResponses memory;
 
-    private final long startNs = System.nanoTime();
     private @Nullable Object request; // for the log of slow calls
     private @Nullable Reservation requestMemory; // owned by the event loop
     private boolean isResponseCounted; // set before the result is passed to the event loop
     private volatile boolean isClosed; // written by the event loop
-    private final Authenticator authenticator;
-    private final Metadata headers;
+
     private @Nullable Credentials credentials; // null until a state has required them
 
     // owned by the event loop
@@ -57,18 +49,9 @@ public final class UnaryCall<R> {
     private boolean isAdmitted;
     private @Nullable Object auditedRequest; // null once it is logged
 
-    UnaryCall(
-            TransportCall<?, R> serverCall,
-            MethodMetrics metrics,
-            ClientMemory memory,
-            Authenticator authenticator,
-            Metadata headers) {
-        this.authenticator = authenticator;
-        this.headers = headers;
-        this.memory = new UnreadResponses(memory, serverCall, () -> {});
-        this.serverCall = serverCall;
-        this.eventLoop = serverCall.origin().eventLoop();
-        this.metrics = metrics;
+    UnaryCall(TransportCall<?, R> transport, MethodMetrics metrics, ClientMemory memory, Authenticator authenticator) {
+        super(transport, metrics, authenticator);
+        this.memory = new UnreadResponses(memory, transport, () -> {});
     }
 
     void setRequest(Object message) {
@@ -76,22 +59,22 @@ public final class UnaryCall<R> {
     }
 
     /** Runs {@code next} on the event loop if the caller may use this method. */
-    void start(boolean isAudited, Runnable next) {
+    void start(Runnable next) {
         handler = next;
-        auditedRequest = isAudited ? request : null;
+        auditedRequest = AuditLog.covers(method()) ? request : null;
         attempt(next);
     }
 
     private void attempt(Runnable next) {
         attemptCount++;
         rulesOfAttempt = authenticator.rules();
-        if (!authenticator.isRequired(serverCall.getMethodDescriptor())) {
+        if (!authenticator.isRequired(method())) {
             isAdmitted = true;
             next.run();
             return;
         }
         authenticator.admit(
-                serverCall.getMethodDescriptor(),
+                method(),
                 credentials(),
                 status -> onEventLoop(() -> {
                     isAdmitted = status.isOk();
@@ -121,7 +104,7 @@ public final class UnaryCall<R> {
 
     public Credentials credentials() {
         if (credentials == null) {
-            credentials = authenticator.credentials(serverCall, headers);
+            credentials = authenticator.credentials(transport);
         }
         return credentials;
     }
@@ -135,8 +118,7 @@ public final class UnaryCall<R> {
 
     /** Fails the call unless the caller may use this method in {@code view}. Returns whether it may. */
     public boolean admitsIn(View view) {
-        return !view.authState().isEnabled()
-                || passes(MethodAccess.of(serverCall.getMethodDescriptor()).check(credentials(), view));
+        return !view.authState().isEnabled() || passes(MethodAccess.of(method()).check(credentials(), view));
     }
 
     /** As {@link #admitsIn(View)}, for a request that needs more. */
@@ -150,10 +132,10 @@ public final class UnaryCall<R> {
     }
 
     /** As {@link #onResult}, for a view in which the caller must be allowed to use this method. */
-    public ResponseCallback<View> onView(ResultHandler<View> next) {
+    public ResponseCallback<View> onView(Consumer<View> next) {
         return onResult(view -> {
             if (admitsIn(view)) {
-                next.handle(view);
+                next.accept(view);
             }
         });
     }
@@ -216,17 +198,9 @@ public final class UnaryCall<R> {
         return memory;
     }
 
-    public ClientConnection connection() {
-        return memory.reservation().connection();
-    }
-
     /** What {@link #tryReserve} needs for the result. */
     public long sizeOf(Result result) {
         return memory.sizeOf(result);
-    }
-
-    public boolean isJson() {
-        return memory.isJson();
     }
 
     /**
@@ -236,19 +210,11 @@ public final class UnaryCall<R> {
      * @param send runs once, on the event loop; or with null on any thread, if the call has ended
      */
     public void sendInParts(Object summary, long sizeBytes, Consumer<@Nullable PartChannel> send) {
-        try {
-            eventLoop.execute(() -> send.accept(openChannel(summary, sizeBytes)));
-        } catch (RejectedExecutionException e) {
-            send.accept(null); // all connections are closed
+        Runnable begin = () ->
+                send.accept(markClosed(summary, sizeBytes, Status.OK) ? newPartChannel(memory.reservation()) : null);
+        if (!tryPost(begin)) {
+            send.accept(null);
         }
-    }
-
-    private @Nullable PartChannel openChannel(Object summary, long sizeBytes) {
-        if (!markClosed(summary, sizeBytes, Status.OK)) {
-            return null;
-        }
-        metrics.countSent();
-        return PartChannel.of(serverCall, memory.reservation());
     }
 
     /** Whether a response would come too late. */
@@ -257,19 +223,19 @@ public final class UnaryCall<R> {
     }
 
     public void fail(Status cause) {
-        Status status = Refusal.forMethod(serverCall.getMethodDescriptor().getFullMethodName(), cause);
+        Status status = Refusal.forMethod(method().getFullMethodName(), cause);
         onEventLoop(() -> close(null, status));
     }
 
     public void fail(Throwable exception) {
-        fail(UnexpectedFailures.report(serverCall, exception));
+        fail(report(exception));
     }
 
     /**
      * Creates a callback for the member. A failure fails the call; a result is passed to {@code next} on the event
      * loop.
      */
-    public <T> ResponseCallback<T> onResult(ResultHandler<T> next) {
+    public <T> ResponseCallback<T> onResult(Consumer<T> next) {
         return (value, failure) -> {
             if (failure != null) {
                 fail(EtcdErrors.of(failure));
@@ -307,9 +273,9 @@ public final class UnaryCall<R> {
     }
 
     @SuppressWarnings("NullAway") // the value is non-null if the failure is null
-    private <T> void handle(ResultHandler<T> next, @Nullable T value) {
+    private <T> void handle(Consumer<T> next, @Nullable T value) {
         try {
-            next.handle(value);
+            next.accept(value);
         } catch (RuntimeException | Error e) {
             fail(e);
         }
@@ -318,12 +284,8 @@ public final class UnaryCall<R> {
     private void onEventLoop(Runnable task) {
         if (eventLoop.inEventLoop()) {
             task.run();
-            return;
-        }
-        try {
-            eventLoop.execute(task);
-        } catch (RejectedExecutionException e) {
-            LOG.debug("event loop already stopped", e); // all connections are closed
+        } else {
+            tryPost(task);
         }
     }
 
@@ -333,7 +295,7 @@ public final class UnaryCall<R> {
         if (auditedRequest != null) { // also if the client has left
             authenticator
                     .auditLog()
-                    .record(serverCall, credentials().login().user(), auditedRequest, isAdmitted, status);
+                    .record(transport, credentials().login().user(), auditedRequest, isAdmitted, status);
             auditedRequest = null;
         }
         if (isClosed) {
@@ -343,10 +305,15 @@ public final class UnaryCall<R> {
         isClosed = true;
         long durationNs = System.nanoTime() - startNs;
         metrics.recordHandled(status.getCode(), durationNs);
-        metrics.logIfRefused(serverCall, status, startNs + durationNs);
-        if (metrics.isSlow(durationNs)) {
+        metrics.refusals().record(transport, status, startNs + durationNs);
+        if (durationNs > metrics.slowCalls().durationNsMin()) {
             SlowCallLog.write(
-                    serverCall, request, response, responseSizeBytes, durationNs, metrics.waitsDuring(durationNs));
+                    transport,
+                    request,
+                    response,
+                    responseSizeBytes,
+                    durationNs,
+                    metrics.slowCalls().waits().apply(durationNs));
         }
         releaseRequest();
         return true;
@@ -359,38 +326,24 @@ public final class UnaryCall<R> {
         try {
             if (response != null) {
                 memory.reservation().setWaitingForClient(true);
-                serverCall.sendHeaders(new Metadata());
-                serverCall.sendMessage(response);
-                metrics.countSent();
+
+                transport.sendMessage(response);
+                metrics.sent().inc();
             }
-            serverCall.close(status, new Metadata());
+            transport.close(status);
         } catch (RuntimeException e) {
-            LOG.warn(
-                    "cannot send the response of {}",
-                    serverCall.getMethodDescriptor().getFullMethodName(),
-                    e);
+            LOG.warn("cannot send the response of {}", method().getFullMethodName(), e);
         }
     }
 
-    /** The response has left this member. */
-    void onComplete() {
+    /** The response has left this member, or the client has cancelled the call or disconnected. */
+    void onEnd(boolean isCancelled) {
         memory.reservation().close();
-    }
-
-    /** The client has cancelled the call or disconnected. */
-    void onCancel() {
-        onComplete();
-        if (!isClosed) {
+        if (isCancelled && !isClosed) {
             isClosed = true;
             metrics.recordHandled(Status.Code.CANCELLED, System.nanoTime() - startNs);
             releaseRequest();
         }
-    }
-
-    /** Handles the result of a request. */
-    @FunctionalInterface
-    public interface ResultHandler<T> {
-        void handle(T value);
     }
 
     /** Handles the result of a command and the revision after it. */

@@ -7,69 +7,47 @@ import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.grpc.ReceivedMessage;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.grpc.TransportCall;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.UsualRequest;
-import io.grpc.Metadata;
-import io.grpc.ServerCall;
-import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Serves the calls of one unary method. All methods run on the event loop of the call's connection. */
-public final class UnaryCallHandler<Q, R> implements ServerCallHandler<ReceivedMessage<Q>, R> {
+public record UnaryCallHandler<Q, R>(
+        CallPreconditions preconditions,
+        MethodMetrics metrics,
+        ClientMemory responseMemory,
+        Predicate<Q> isAllowedOnLearner,
+        UnaryRequestHandler<Q, R> handler)
+        implements ServedMethod.Handler<Q, R> {
     /** Handles a request and responds at once or later. */
     @FunctionalInterface
     public interface UnaryRequestHandler<Q, R> {
         void handle(Q request, UnaryCall<R> call) throws InvalidRequestException;
     }
 
-    private final CallPreconditions preconditions;
-    private final MethodMetrics metrics;
-    private final ClientMemory responseMemory;
-    private final Predicate<Q> isAllowedOnLearner;
-    private final UnaryRequestHandler<Q, R> handler;
-    private final boolean isAudited;
-
-    UnaryCallHandler(
-            CallPreconditions preconditions,
-            MethodMetrics metrics,
-            ClientMemory responseMemory,
-            Predicate<Q> isAllowedOnLearner,
-            UnaryRequestHandler<Q, R> handler,
-            boolean isAudited) {
-        this.isAudited = isAudited;
-        this.preconditions = preconditions;
-        this.metrics = metrics;
-        this.responseMemory = responseMemory;
-        this.isAllowedOnLearner = isAllowedOnLearner;
-        this.handler = handler;
-    }
-
     @Override
-    public ServerCall.Listener<ReceivedMessage<Q>> startCall(ServerCall<ReceivedMessage<Q>, R> call, Metadata headers) {
-        metrics.countStarted();
-
-        call.request(2); // a second message is an error
+    public TransportCall.Listener<Q> start(TransportCall<Q, R> transport) {
+        transport.request(2); // a second message is an error
         return new UnaryRequestListener(
-                new UnaryCall<>(
-                        (TransportCall<Q, R>) call, metrics, responseMemory, preconditions.authenticator(), headers),
-                headers);
+                new UnaryCall<>(transport, metrics, responseMemory, preconditions.authenticator()));
     }
 
-    private void handle(ReceivedMessage<Q> received, Metadata headers, UnaryCall<R> call) {
+    private void handle(ReceivedMessage<Q> received, UnaryCall<R> call) {
         Q request = received.message();
         if (request == null) {
             call.fail(received.error());
             return;
         }
         call.setRequest(request);
-        Status error = preconditions.check(headers, "unary", isAllowedOnLearner.test(request));
+        Status error = preconditions.check(call.transport.metadata(), "unary", isAllowedOnLearner.test(request));
         if (error != null) {
             call.fail(error);
         } else {
-            call.start(isAudited, () -> serve(request, call));
+            call.start(() -> serve(request, call));
         }
     }
 
@@ -104,14 +82,13 @@ public final class UnaryCallHandler<Q, R> implements ServerCallHandler<ReceivedM
         };
     }
 
-    private final class UnaryRequestListener extends ServerCall.Listener<ReceivedMessage<Q>> {
+    private final class UnaryRequestListener implements TransportCall.Listener<Q> {
         private final UnaryCall<R> call;
-        private final Metadata headers;
+
         private @Nullable ReceivedMessage<Q> received;
 
-        UnaryRequestListener(UnaryCall<R> call, Metadata headers) {
+        UnaryRequestListener(UnaryCall<R> call) {
             this.call = call;
-            this.headers = headers;
         }
 
         @Override
@@ -121,9 +98,9 @@ public final class UnaryCallHandler<Q, R> implements ServerCallHandler<ReceivedM
                 return;
             }
             received = message;
-            metrics.countReceived();
+            metrics.received().inc();
             if (message.message() == null) {
-                handle(message, headers, call); // fail without waiting for the half-close
+                handle(message, call); // fail without waiting for the half-close
             }
         }
 
@@ -132,19 +109,14 @@ public final class UnaryCallHandler<Q, R> implements ServerCallHandler<ReceivedM
             if (received == null) {
                 call.fail(EtcdErrors.MISSING_MESSAGE);
             } else {
-                handle(received, headers, call);
+                handle(received, call);
                 received = null; // a refused request must not stay in memory until its stream closes
             }
         }
 
         @Override
-        public void onComplete() {
-            call.onComplete();
-        }
-
-        @Override
-        public void onCancel() {
-            call.onCancel();
+        public void onEnd(boolean isCancelled) {
+            call.onEnd(isCancelled);
         }
     }
 }

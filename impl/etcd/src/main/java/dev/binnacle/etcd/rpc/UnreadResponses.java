@@ -40,10 +40,6 @@ public final class UnreadResponses {
         return result.hasStoredKeys() ? result.sizeBytes() / factor : result.sizeBytes();
     }
 
-    boolean isJson() {
-        return factor == JSON_FACTOR;
-    }
-
     /**
      * Reserves {@code sizeBytes} in all. If that fails, the call holds nothing, so that calls that wait for memory do
      * not wait for each other.

@@ -16,6 +16,7 @@ import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.watch.WatchResponse.WatchedEvent;
+import io.grpc.MethodDescriptor;
 
 /**
  * Maps results of the store to response messages. Wraps byte arrays without copying, because the store never modifies
@@ -36,6 +37,15 @@ public final class ResponseMapper {
                 .setRevision(revision)
                 .setRaftTerm(member.raftTerm())
                 .build();
+    }
+
+    /** Each response of etcd's API has the header as its first field. */
+    public <R> R onlyHeader(MethodDescriptor<?, R> method, long revision) {
+        return method.parseResponse(PutResponse.newBuilder()
+                .setHeader(header(revision))
+                .build()
+                .toByteString()
+                .newInput());
     }
 
     public RangeResponse range(long revision, Result.Range result) {

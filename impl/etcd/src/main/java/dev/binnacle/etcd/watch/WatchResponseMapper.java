@@ -1,6 +1,7 @@
 package dev.binnacle.etcd.watch;
 
 import dev.binnacle.etcd.api.WatchResponse;
+import dev.binnacle.etcd.grpc.SharedEvent;
 import dev.binnacle.etcd.parts.LargeMessage;
 import dev.binnacle.etcd.parts.StoredElements;
 import dev.binnacle.etcd.rpc.EtcdErrors;
@@ -13,7 +14,9 @@ import dev.binnacle.store.watch.WatchResponse.Progress;
 import dev.binnacle.store.watch.WatchResponse.Refused;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.util.function.IntToLongFunction;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,16 +41,13 @@ public final class WatchResponseMapper {
         this.fragmentBytesMax = fragmentBytesMax;
     }
 
-    /** @param receiver gets the encoded fields of each message */
-    void send(dev.binnacle.store.watch.WatchResponse response, boolean usesFragments, Consumer<List<byte[]>> receiver) {
-        WatchResponse.Builder message = WatchResponse.newBuilder()
-                .setHeader(responseMapper.header(response.revision()))
-                .setWatchId(response.watchId());
+    /** @param receiver gets each message without its events, and those */
+    void send(
+            dev.binnacle.store.watch.WatchResponse response,
+            boolean usesFragments,
+            BiConsumer<WatchResponse, List<SharedEvent>> receiver) {
+        WatchResponse.Builder message = headOf(response);
         switch (response) {
-            case Events events -> {
-                sendEvents(message, events, usesFragments, receiver);
-                return;
-            }
             case Created _ -> message.setCreated(true);
             case Refused refused ->
                 message.setCreated(true).setCanceled(true).setCancelReason(EtcdErrors.cancelReason(refused.reason()));
@@ -60,66 +60,68 @@ public final class WatchResponseMapper {
                     message.setCancelReason(OVERSIZED);
                 }
             }
-            case LargeEvents _, Progress _ -> {}
+            case Events _, LargeEvents _, Progress _ -> {}
         }
-        receiver.accept(List.of(message.build().toByteArray()));
+        List<SharedEvent> events = new ArrayList<>(1);
+        if (response instanceof Events withEvents) {
+            withEvents.events().forEach(event -> events.add(eventMessages.of(event)));
+        }
+        split(
+                message.build(),
+                events.size(),
+                index -> events.get(index).sizeBytes(),
+                usesFragments,
+                (head, from, to) -> receiver.accept(head, events.subList(from, to)));
     }
 
-    private void sendEvents(
-            WatchResponse.Builder message, Events events, boolean usesFragments, Consumer<List<byte[]>> receiver) {
-        List<byte[]> fields = new ArrayList<>(1 + events.events().size());
-        fields.add(message.build().toByteArray());
-        long sizeBytes = fields.getFirst().length;
-        for (dev.binnacle.store.watch.WatchResponse.WatchedEvent event : events.events()) {
-            fields.add(eventMessages.fieldOf(event));
-            sizeBytes += fields.getLast().length;
-        }
-        if (!usesFragments || events.events().size() < 2 || sizeBytes < fragmentBytesMax) {
-            receiver.accept(fields);
-        } else {
-            sendFragments(message.setFragment(true).build().toByteArray(), fields, receiver);
-        }
+    List<LargeMessage> largeMessages(LargeEvents response, StoredElements events, boolean usesFragments) {
+        List<LargeMessage> messages = new ArrayList<>();
+        split(
+                headOf(response).build(),
+                events.count(),
+                events::fieldSizeBytes,
+                usesFragments,
+                (head, from, to) -> messages.add(LargeMessage.of(head, EVENTS, events.slice(from, to))));
+        return messages;
+    }
+
+    private WatchResponse.Builder headOf(dev.binnacle.store.watch.WatchResponse response) {
+        return WatchResponse.newBuilder()
+                .setHeader(responseMapper.header(response.revision()))
+                .setWatchId(response.watchId());
+    }
+
+    private interface FragmentReceiver {
+        void accept(WatchResponse head, int from, int to);
     }
 
     /**
      * Each fragment has as many events as fit, but at least one. All have the header of the whole response, because
      * Go's client joins them under that of the first.
      */
-    private void sendFragments(byte[] emptyFragment, List<byte[]> wholeResponse, Consumer<List<byte[]>> receiver) {
-        List<byte[]> fields = new ArrayList<>(List.of(emptyFragment));
-        long sizeBytes = emptyFragment.length;
-        for (byte[] event : wholeResponse.subList(1, wholeResponse.size())) {
-            if (fields.size() > 1 && sizeBytes + event.length >= fragmentBytesMax) {
-                receiver.accept(fields);
-                fields = new ArrayList<>(List.of(emptyFragment));
-                sizeBytes = emptyFragment.length;
-            }
-            fields.add(event);
-            sizeBytes += event.length;
-        }
-        fields.set(0, wholeResponse.getFirst());
-        receiver.accept(fields);
-    }
-
-    /** One message, or fragments as in {@link #sendFragments}. */
-    List<LargeMessage> largeMessages(LargeEvents response, StoredElements events, boolean usesFragments) {
-        WatchResponse last = WatchResponse.newBuilder()
-                .setHeader(responseMapper.header(response.revision()))
-                .setWatchId(response.watchId())
-                .build();
-        WatchResponse fragment = last.toBuilder().setFragment(true).build();
-        List<LargeMessage> messages = new ArrayList<>();
+    private void split(
+            WatchResponse last,
+            int count,
+            IntToLongFunction sizeBytesOf,
+            boolean usesFragments,
+            FragmentReceiver receiver) {
         int start = 0;
-        long sizeBytes = fragment.getSerializedSize();
-        for (int index = 0; usesFragments && index < events.count(); index++) {
-            if (index > start && sizeBytes + events.fieldSizeBytes(index) >= fragmentBytesMax) {
-                messages.add(LargeMessage.of(fragment, EVENTS, events.slice(start, index)));
-                start = index;
-                sizeBytes = fragment.getSerializedSize();
+        if (usesFragments
+                && last.getSerializedSize()
+                                + IntStream.range(0, count)
+                                        .mapToLong(sizeBytesOf)
+                                        .sum()
+                        >= fragmentBytesMax) {
+            WatchResponse fragment = last.toBuilder().setFragment(true).build();
+            long sizeBytes = fragment.getSerializedSize();
+            for (int index = 0; index < count; sizeBytes += sizeBytesOf.applyAsLong(index++)) {
+                if (index > start && sizeBytes + sizeBytesOf.applyAsLong(index) >= fragmentBytesMax) {
+                    receiver.accept(fragment, start, index);
+                    start = index;
+                    sizeBytes = fragment.getSerializedSize();
+                }
             }
-            sizeBytes += events.fieldSizeBytes(index);
         }
-        messages.add(LargeMessage.of(last, EVENTS, events.slice(start, events.count())));
-        return messages;
+        receiver.accept(last, start, count);
     }
 }

@@ -10,13 +10,15 @@ import dev.binnacle.store.watch.WatchResponse.Events;
 import dev.binnacle.store.watch.WatchResponse.LargeEvents;
 import dev.binnacle.store.watch.WatchSink;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.Queue;
+import java.util.SequencedMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,9 +29,6 @@ import org.jspecify.annotations.Nullable;
 final class WatchResponseQueue implements WatchSink {
     /** etcd's buffer size for a slow stream. */
     private static final int RESPONSES_MAX = 128;
-
-    /** A client that is behind gets the events of several revisions in one response of up to this size. */
-    private static final int MERGED_BYTES_MAX = 128 << 10;
 
     /** A larger response is accepted if it is the only one. */
     private static final long STREAM_BYTES_MAX = 1 << 20;
@@ -63,6 +62,9 @@ final class WatchResponseQueue implements WatchSink {
     private final OpenWatches watches;
     private Runnable onUnused = () -> {};
     private boolean awaitsTurn;
+    private final SequencedMap<Long, GatheredEvents> gathered = new LinkedHashMap<>(0); // precede the queue
+    private final Bursts bursts = new Bursts();
+    private boolean isGathering;
     private boolean isBehind;
     private boolean isHalfClosed;
     private boolean isSendingLarge;
@@ -221,22 +223,14 @@ final class WatchResponseQueue implements WatchSink {
 
     private void sendQueued() {
         awaitsTurn = false;
-        while (isReady()) {
-            QueuedResponse next = poll();
-            if (next == null) {
-                break;
-            }
-            if (next.response instanceof LargeEvents large && next.largeEvents != null) {
-                sendLarge(large, next.largeEvents);
-            } else {
-                send(
-                        isBehind && next.response instanceof Events events
-                                ? withFollowing(events, next.sizeBytes)
-                                : next.response);
-            }
+        isBehind |= isGathering;
+        while (isReady() && trySendNext()) {
             releaseSent();
         }
-        isBehind = !isReady() && !queue.isEmpty();
+        isBehind = !gathered.isEmpty() || (!isReady() && !queue.isEmpty());
+        if (!isBehind) {
+            endBurst();
+        }
         if (isHalfClosed && watches.isEmpty()) {
             isHalfClosed = false;
             onUnused.run();
@@ -256,6 +250,61 @@ final class WatchResponseQueue implements WatchSink {
         return !isSendingLarge && stream.isReady();
     }
 
+    private boolean trySendNext() {
+        if (isBehind) {
+            gather();
+        }
+        if (gathered.isEmpty()) {
+            QueuedResponse next = poll();
+            if (next == null) {
+                return false;
+            }
+            sentBytes += next.sizeBytes;
+            if (next.response instanceof LargeEvents large && next.largeEvents != null) {
+                sendLarge(large, next.largeEvents);
+            } else {
+                send(next.response);
+            }
+            return true;
+        }
+        isGathering &= queue.isEmpty() && !isFull(); // any other response ends the wait
+        if (isGathering) {
+            bursts.onWaiting();
+            return false;
+        }
+        GatheredEvents first = gathered.pollFirstEntry().getValue();
+        sentBytes += first.sizeBytes;
+        send(first.response());
+        return true;
+    }
+
+    /** As in etcd, only a stream with many watches may get the events of different watches out of their order. */
+    private void gather() {
+        QueuedResponse next;
+        while ((next = queue.peek()) != null
+                && next.response instanceof Events events
+                && (gathered.isEmpty() || gathered.containsKey(events.watchId()) || watches.count() >= burstCountMin())
+                && gathered.computeIfAbsent(events.watchId(), GatheredEvents::new)
+                        .tryAdd(events, next.sizeBytes)) {
+            poll();
+        }
+    }
+
+    private int burstCountMin() {
+        return Math.min(RESPONSES_MAX, queuedCountMax);
+    }
+
+    private void endBurst() {
+        long waitNs = bursts.end(burstCountMin());
+        if (waitNs > 0 && !isGathering) {
+            isGathering = true;
+            stream.after(waitNs, () -> {
+                isGathering = false;
+                drain();
+            });
+        }
+    }
+
     private @Nullable QueuedResponse poll() {
         QueuedResponse next = queue.poll();
         if (next != null) {
@@ -263,27 +312,8 @@ final class WatchResponseQueue implements WatchSink {
             if (next.sizeBytes == 0) {
                 withoutEventsCount.decrementAndGet();
             }
-            sentBytes += next.sizeBytes;
         }
         return next;
-    }
-
-    /** Adds the events of the same watch that are next in the queue. */
-    private Events withFollowing(Events first, long firstBytes) {
-        var events = new ArrayList<>(first.events());
-        long revision = first.revision();
-        long sizeBytes = firstBytes;
-        QueuedResponse next;
-        while ((next = queue.peek()) != null
-                && next.response instanceof Events more
-                && more.watchId() == first.watchId()
-                && sizeBytes + next.sizeBytes <= MERGED_BYTES_MAX
-                && poll() != null) {
-            events.addAll(more.events());
-            revision = more.revision();
-            sizeBytes += next.sizeBytes;
-        }
-        return new Events(first.watchId(), revision, events);
     }
 
     /** The connection keeps sent responses in memory until the client is ready for more. */
@@ -301,6 +331,9 @@ final class WatchResponseQueue implements WatchSink {
     private void send(dev.binnacle.store.watch.WatchResponse response) {
         long startNs = System.nanoTime();
         dev.binnacle.store.watch.WatchResponse resumable = watches.withResumableRevision(response);
+        if (response instanceof Events events) {
+            bursts.onSent(events);
+        }
         watches.onResponse(response);
         sender.send(stream, resumable, watches.wantsFragments(response.watchId()));
         metrics.sent(response, startNs);
@@ -323,8 +356,10 @@ final class WatchResponseQueue implements WatchSink {
         if (isSendingLarge) {
             return; // nothing can follow a part of a message
         }
-        Iterable<dev.binnacle.store.watch.WatchResponse> unsent =
-                () -> queue.stream().map(QueuedResponse::response).iterator();
+        Iterable<dev.binnacle.store.watch.WatchResponse> unsent = () -> Stream.concat(
+                        gathered.values().stream().map(GatheredEvents::response),
+                        queue.stream().map(QueuedResponse::response))
+                .iterator();
         for (var progress : watches.lastProgress(isSelected, unsent)) {
             if (!memory.tryAdd(PROGRESS_BYTES)) {
                 break;
@@ -338,6 +373,11 @@ final class WatchResponseQueue implements WatchSink {
     void close() {
         isClosed = true;
         discard();
+        for (GatheredEvents unsent : gathered.values()) {
+            metrics.dropped(unsent.response());
+            memory.release(unsent.sizeBytes);
+        }
+        gathered.clear();
     }
 
     /** The connection holds nothing of this stream any more. */

@@ -13,14 +13,7 @@ import dev.binnacle.store.watch.WatchResponse.LargeEvents;
 import java.util.Iterator;
 
 /** Sends the responses of the store on watch streams. Used on the event loop of the stream. */
-public final class WatchSender {
-    private final WatchResponseMapper mapper;
-    private final LargeResponses largeResponses;
-
-    public WatchSender(WatchResponseMapper mapper, LargeResponses largeResponses) {
-        this.mapper = mapper;
-        this.largeResponses = largeResponses;
-    }
+public record WatchSender(WatchResponseMapper mapper, LargeResponses largeResponses) {
 
     void send(
             StreamingCall<WatchResponse> stream,
@@ -29,7 +22,7 @@ public final class WatchSender {
         if (response instanceof Canceled canceled && canceled.isForbidden()) {
             stream.close(Refusal.RIGHTS_CHANGED.status());
         } else {
-            mapper.send(response, usesFragments, stream::sendEncoded);
+            mapper.send(response, usesFragments, stream::sendEvents);
         }
     }
 

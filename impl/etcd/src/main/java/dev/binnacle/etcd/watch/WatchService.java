@@ -3,6 +3,7 @@ package dev.binnacle.etcd.watch;
 import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.memory.MemoryAccount;
 import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.etcd.rpc.EtcdErrors;
@@ -11,8 +12,8 @@ import dev.binnacle.etcd.rpc.MemberApi.WatchStreamHandle;
 import dev.binnacle.etcd.rpc.MethodFactory;
 import dev.binnacle.etcd.rpc.StreamingCall;
 import dev.binnacle.statemachine.request.RequestFailure;
-import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
+import java.util.List;
 import java.util.function.Predicate;
 
 /** etcd's Watch service. Each gRPC stream has a watch stream of the store and a queue for its responses. */
@@ -40,10 +41,8 @@ public final class WatchService {
         this.unusedStreams = new UnusedStreams(memory.of(Share.WATCHES), streamsPerConnectionMax);
     }
 
-    public ServerServiceDefinition definition(MethodFactory methods) {
-        return ServerServiceDefinition.builder(WatchGrpc.SERVICE_NAME)
-                .addMethod(methods.stream(WatchGrpc.getWatchMethod(), this::open))
-                .build();
+    public List<ServedMethod<?, ?>> definition(MethodFactory methods) {
+        return List.of(methods.stream(WatchGrpc.getWatchMethod(), this::open));
     }
 
     private StreamingCall.RequestListener<WatchRequest> open(StreamingCall<WatchResponse> stream) {

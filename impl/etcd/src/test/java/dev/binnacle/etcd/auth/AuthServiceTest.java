@@ -5,7 +5,6 @@ import static dev.binnacle.etcd.fixture.TestServer.utf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
-import dev.binnacle.etcd.ServerConfig;
 import dev.binnacle.etcd.api.AlarmRequest;
 import dev.binnacle.etcd.api.AuthDisableRequest;
 import dev.binnacle.etcd.api.AuthEnableRequest;
@@ -77,7 +76,7 @@ class AuthServiceTest {
     private static final String BAD_TOKEN = "UNAUTHENTICATED: etcdserver: invalid auth token";
 
     private final TestServer server = new TestServer(
-            ServerConfig.withDefaults(List.of(TestServer.ANY_PORT)),
+            TestServer.withDefaults(List.of(TestServer.ANY_PORT)),
             new AuthenticationConfig(TokenProvider.simple(Duration.ofMinutes(5)), 4, false));
 
     @BeforeEach
@@ -318,7 +317,7 @@ class AuthServiceTest {
             }
         };
         try (TestServer behind = new TestServer(
-                ServerConfig.withDefaults(List.of(TestServer.ANY_PORT)),
+                TestServer.withDefaults(List.of(TestServer.ANY_PORT)),
                 new AuthenticationConfig(delayedTokens, 4, false))) {
             List.of(
                             new AuthCommand.AddUser("root", new byte[0], false),

@@ -2,7 +2,6 @@ package dev.binnacle.etcd.auth;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.binnacle.etcd.ServerConfig;
 import dev.binnacle.etcd.api.AuthEnableRequest;
 import dev.binnacle.etcd.api.AuthUserAddRequest;
 import dev.binnacle.etcd.api.AuthUserGrantRoleRequest;
@@ -32,7 +31,7 @@ class LoginDuringStopTest {
     @SuppressWarnings("CheckReturnValue") // a refusal throws
     void a_member_that_has_ended_its_streams_hands_out_no_token_that_its_restart_forgets() throws InterruptedException {
         try (TestServer server = new TestServer(
-                ServerConfig.withDefaults(List.of(TestServer.ANY_PORT)), new AuthenticationConfig(tokens, 4, false))) {
+                TestServer.withDefaults(List.of(TestServer.ANY_PORT)), new AuthenticationConfig(tokens, 4, false))) {
             server.auth()
                     .userAdd(AuthUserAddRequest.newBuilder()
                             .setName("root")

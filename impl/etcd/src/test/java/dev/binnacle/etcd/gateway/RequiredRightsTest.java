@@ -5,20 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import dev.binnacle.etcd.fixture.SteppedServer;
-import dev.binnacle.etcd.grpc.ReceivedMessage;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.store.Permission;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
 import io.grpc.MethodDescriptor;
-import io.grpc.ServerMethodDefinition;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -59,9 +56,7 @@ class RequiredRightsTest {
     }
 
     private static Stream<MethodDescriptor<?, ?>> methodsOf(SteppedServer server) {
-        return server.services.definitions().stream()
-                .flatMap(service -> service.getMethods().stream())
-                .map(ServerMethodDefinition::getMethodDescriptor);
+        return server.services.definitions().stream().map(ServedMethod::descriptor);
     }
 
     private static String nameOf(MethodDescriptor<?, ?> method) {
@@ -163,18 +158,17 @@ class RequiredRightsTest {
 
     @SuppressWarnings("unchecked") // the request is built from the prototype of the method
     private static String answerOf(SteppedServer server, Row row) throws IOException {
-        var method = (MethodDescriptor<Object, Object>) methodsOf(server)
-                .filter(each -> nameOf(each).equals(row.method))
+        var method = (ServedMethod<Object, Object>) server.services.definitions().stream()
+                .filter(each -> nameOf(each.descriptor()).equals(row.method))
                 .findFirst()
                 .orElseThrow();
-        var empty = (ReceivedMessage<Message>) method.parseRequest(InputStream.nullInputStream());
-        Message.Builder request = Objects.requireNonNull(empty.message()).toBuilder();
+        Message.Builder request = method.parser().newMessage();
         for (Map.Entry<String, String> text : REQUESTS.entrySet()) {
             if (row.method.matches(text.getKey())) {
                 TextFormat.merge(text.getValue(), request);
             }
         }
-        var call = server.call(method, request.build());
+        var call = server.call(method.descriptor(), request.build());
         return call.outcome() + " " + call.responses();
     }
 }

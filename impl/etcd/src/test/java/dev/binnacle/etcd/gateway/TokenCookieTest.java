@@ -2,7 +2,6 @@ package dev.binnacle.etcd.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.binnacle.etcd.ServerConfig;
 import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.token.AuthenticationConfig;
 import dev.binnacle.etcd.token.TokenProvider;
@@ -26,7 +25,7 @@ class TokenCookieTest {
     private static final String ANONYMOUS = "user name is empty";
 
     private final TestServer server = new TestServer(
-            ServerConfig.withDefaults(List.of(TestServer.ANY_PORT)),
+            TestServer.withDefaults(List.of(TestServer.ANY_PORT)),
             new AuthenticationConfig(TokenProvider.simple(Duration.ofMinutes(5)), 4, false));
     private final String host = "127.0.0.1:" + server.address().getPort();
     private final HttpClient client = HttpClient.newHttpClient();

@@ -12,17 +12,7 @@ import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.Share;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.handler.codec.http2.DefaultHttp2Headers;
-import io.netty.handler.codec.http2.Http2ConnectionHandler;
-import io.netty.handler.codec.http2.Http2ConnectionHandlerBuilder;
-import io.netty.handler.codec.http2.Http2Exception;
-import io.netty.handler.codec.http2.Http2FrameAdapter;
-import io.netty.handler.codec.http2.Http2Headers;
-import io.netty.handler.codec.http2.Http2Stream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,61 +24,26 @@ class EmptyStreamDelayTest {
     private static final String WATCH = "/etcdserverpb.Watch/Watch";
     private static final int SHARE_BYTES = 80 << 10;
 
-    private final List<String> passedOn = new ArrayList<>();
-    private final Http2ConnectionHandler handler = new Http2ConnectionHandlerBuilder()
-            .frameListener(new Http2FrameAdapter())
-            .build();
-    private final EmbeddedChannel channel = new EmbeddedChannel(handler);
-    private final ChannelHandlerContext context = channel.pipeline().firstContext();
+    private final List<Integer> started = new ArrayList<>();
+    private final EmbeddedChannel channel = new EmbeddedChannel();
     private final ClientMemory memory =
             new ClientMemory(Share.CALLS, () -> SHARE_BYTES, 0, channel.eventLoop(), () -> 0);
-    private final EmptyStreamDelay delay = new EmptyStreamDelay(handler, new Calls(), memory, new ClientConnection());
-    private boolean refuses;
-
-    private final class Calls extends Http2FrameAdapter {
-        @Override
-        public void onHeadersRead(
-                ChannelHandlerContext ctx,
-                int id,
-                Http2Headers headers,
-                int dependency,
-                short weight,
-                boolean exclusive,
-                int padding,
-                boolean isLast) {
-            passedOn.add((isLast ? "trailers " : "start ") + id);
-            if (refuses) {
-                handler.connection().stream(id).resetSent();
-            }
-        }
-
-        @Override
-        public int onDataRead(ChannelHandlerContext ctx, int id, ByteBuf data, int padding, boolean isLast) {
-            passedOn.add("data " + id);
-            return 0;
-        }
-    }
+    private final EmptyStreamDelay delay = new EmptyStreamDelay(channel.eventLoop(), memory, new ClientConnection());
 
     @BeforeEach
     void freezeTime() {
         channel.freezeTime();
     }
 
-    private Http2Stream open(int id, String path) throws Http2Exception {
-        Http2Stream stream = handler.connection().remote().createStream(id, false);
-        delay.onHeadersRead(context, id, new DefaultHttp2Headers().path(path), 0, (short) 16, false, 0, false);
-        return stream;
+    private void open(int id) {
+        delay.onWatchStream(id, 2_100, () -> started.add(id));
     }
 
-    private int request(int id) throws Http2Exception {
-        return delay.onDataRead(context, id, Unpooled.wrappedBuffer(new byte[5]), 0, false);
-    }
-
-    private void endEmptyStream() throws Http2Exception {
-        Http2Stream stream = open(1, WATCH);
-        delay.onDataRead(context, 1, Unpooled.EMPTY_BUFFER, 0, true);
-        stream.close();
-        passedOn.clear();
+    private void endEmptyStream() {
+        open(1);
+        delay.onFrame(1, false);
+        delay.onClosed(1);
+        started.clear();
     }
 
     private void advanceMs(long durationMs) {
@@ -97,76 +52,64 @@ class EmptyStreamDelayTest {
     }
 
     @Test
-    void streams_start_at_once_while_each_that_has_ended_had_a_request() throws Http2Exception {
-        Http2Stream used = open(1, WATCH);
-        request(1);
-        used.close();
+    void streams_start_at_once_while_each_that_has_ended_had_a_request() {
+        open(1);
+        delay.onFrame(1, true);
+        delay.onClosed(1);
 
-        open(3, WATCH);
-        open(5, WATCH);
+        open(3);
+        open(5);
 
-        assertThat(passedOn).containsExactly("start 1", "data 1", "start 3", "start 5");
+        assertThat(started).containsExactly(1, 3, 5);
     }
 
     @Test
-    void after_an_empty_stream_the_next_one_starts_after_the_delay() throws Http2Exception {
+    void after_an_empty_stream_the_next_one_starts_after_the_delay() {
         endEmptyStream();
-        open(3, WATCH);
+        open(3);
         advanceMs(EmptyStreamDelay.DELAY_MS - 1);
-        assertThat(passedOn).isEmpty();
+        assertThat(started).isEmpty();
 
         advanceMs(1);
 
-        assertThat(passedOn).containsExactly("start 3");
+        assertThat(started).containsExactly(3);
         assertThat(memory.usedBytes()).isZero();
     }
 
     @Test
-    void requests_trailers_and_other_calls_never_wait() throws Http2Exception {
+    void requests_and_trailers_never_wait() {
         endEmptyStream();
-        open(3, WATCH);
-        open(5, WATCH);
+        open(3);
+        open(5);
 
-        open(7, "/etcdserverpb.Lease/LeaseKeepAlive");
-        request(3);
-        delay.onHeadersRead(context, 5, new DefaultHttp2Headers(), 0, (short) 16, false, 0, true);
+        delay.onFrame(3, true);
+        delay.onFrame(5, false);
 
-        assertThat(passedOn).containsExactly("start 7", "start 3", "data 3", "start 5", "trailers 5");
+        assertThat(started).containsExactly(3, 5);
         assertThat(channel.runScheduledPendingTasks()).as("the next timer").isEqualTo(-1);
     }
 
     @Test
-    void the_request_of_a_refused_stream_is_discarded_and_leaves_the_window() throws Http2Exception {
+    void a_stream_that_ends_during_its_delay_never_starts() {
         endEmptyStream();
-        open(3, WATCH);
-        refuses = true;
+        open(3);
 
-        assertThat(request(3)).isEqualTo(5);
-        assertThat(passedOn).containsExactly("start 3");
-    }
-
-    @Test
-    void a_stream_that_ends_during_its_delay_never_starts() throws Http2Exception {
-        endEmptyStream();
-        open(3, WATCH).close();
-        assertThat(memory.usedBytes()).isZero();
-        open(5, WATCH).resetSent();
-
+        delay.onClosed(3);
         advanceMs(EmptyStreamDelay.DELAY_MS);
 
-        assertThat(passedOn).isEmpty();
+        assertThat(started).isEmpty();
         assertThat(memory.usedBytes()).isZero();
     }
 
     @Test
-    void delayed_streams_leave_most_of_the_share_to_other_calls() throws Http2Exception {
+    void delayed_streams_leave_most_of_the_share_to_other_calls() {
         endEmptyStream();
 
         for (int count = 1; count <= 100; count++) {
-            open(2 * count + 1, WATCH);
+            open(2 * count + 1);
         }
 
-        assertThat(passedOn).hasSize(90);
+        assertThat(started).hasSize(90);
         assertThat(memory.usedBytes()).isBetween(SHARE_BYTES / 4L, SHARE_BYTES / 3L);
     }
 

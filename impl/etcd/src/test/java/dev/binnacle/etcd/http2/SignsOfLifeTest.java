@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 @Tag("full")
 class SignsOfLifeTest {
     private static TestServer pingingServer() {
-        ServerConfig usual = ServerConfig.withDefaults(List.of(TestServer.ANY_PORT));
+        ServerConfig usual = TestServer.withDefaults(List.of(TestServer.ANY_PORT));
         var pings = new ServerConfig.KeepAliveConfig(Duration.ZERO, Duration.ofSeconds(1), Duration.ofHours(1));
         return new TestServer(new ServerConfig(
                 usual.addresses(), usual.limits(), pings, usual.electionTimeout(), usual.httpAccess(), null));

@@ -23,15 +23,14 @@ import dev.binnacle.etcd.rpc.Authenticator;
 import dev.binnacle.etcd.rpc.CallPreconditions;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.LeaderMonitor;
-import dev.binnacle.etcd.rpc.RpcMetrics;
 import dev.binnacle.etcd.rpc.StreamingCallRegistry;
 import dev.binnacle.etcd.token.AuthenticationConfig;
 import dev.binnacle.store.Alarm;
-import io.grpc.Metadata;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.stub.MetadataUtils;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.netty.util.AsciiString;
 import io.netty.util.concurrent.GlobalEventExecutor;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -233,7 +232,7 @@ class MaintenanceServiceTest {
     void the_client_api_version_must_be_utf8() {
         CallPreconditions gate = new CallPreconditions(
                 server.member,
-                new RpcMetrics(new PrometheusRegistry()),
+                TestServer.metricsIn(new PrometheusRegistry()),
                 new Authenticator(server.member, AuthenticationConfig.defaults(), () -> 0),
                 new LeaderMonitor(
                         server.member,
@@ -248,9 +247,7 @@ class MaintenanceServiceTest {
                 .isNull();
     }
 
-    private static Metadata versionHeader(byte[] version) {
-        Metadata headers = new Metadata();
-        CallMetadata.add(headers, AsciiString.of("client-api-version"), new AsciiString(version));
-        return headers;
+    private static CallMetadata versionHeader(byte[] version) {
+        return CallMetadata.of(new DefaultHttp2Headers().add("client-api-version", new AsciiString(version)));
     }
 }

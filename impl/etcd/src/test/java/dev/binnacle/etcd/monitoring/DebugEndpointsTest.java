@@ -7,7 +7,6 @@ import com.google.gson.JsonParser;
 import com.google.protobuf.UnknownFieldSet;
 import dev.binnacle.etcd.EtcdServer;
 import dev.binnacle.etcd.MonitoringConfig;
-import dev.binnacle.etcd.ServerConfig;
 import dev.binnacle.etcd.fixture.InMemoryMember;
 import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.token.AuthenticationConfig;
@@ -39,7 +38,7 @@ class DebugEndpointsTest {
 
     DebugEndpointsTest() throws IOException {
         server = EtcdServer.start(
-                ServerConfig.withDefaults(List.of(TestServer.ANY_PORT)),
+                TestServer.withDefaults(List.of(TestServer.ANY_PORT)),
                 AuthenticationConfig.defaults(),
                 new MonitoringConfig(true, true, Duration.ofSeconds(9), List.of("binnacle", "--name=a")),
                 member,

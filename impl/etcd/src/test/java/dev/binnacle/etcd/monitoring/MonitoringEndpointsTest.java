@@ -148,11 +148,14 @@ class MonitoringEndpointsTest {
     void http_and_metrics_can_have_ports_of_their_own() throws IOException {
         ServerConfig config = new ServerConfig(
                 new ServerConfig.ListenUrls(
-                        List.of(TestServer.ANY_PORT), List.of(TestServer.ANY_PORT), List.of(TestServer.ANY_PORT)),
+                        List.of(TestServer.ANY_PORT),
+                        List.of(TestServer.ANY_PORT),
+                        List.of(TestServer.ANY_PORT),
+                        false),
                 ServerConfig.ServerLimits.DEFAULT,
                 ServerConfig.KeepAliveConfig.DEFAULT,
                 Duration.ofSeconds(1),
-                ServerConfig.HttpAccess.UNRESTRICTED,
+                TestServer.UNRESTRICTED,
                 null);
         try (TestServer separatePorts = new TestServer(config)) {
             InetSocketAddress http =
@@ -184,7 +187,7 @@ class MonitoringEndpointsTest {
     @Test
     void only_known_hosts_and_origins_are_served_when_they_are_named() throws IOException {
         ServerConfig config = new ServerConfig(
-                ServerConfig.withDefaults(List.of(TestServer.ANY_PORT)).addresses(),
+                TestServer.withDefaults(List.of(TestServer.ANY_PORT)).addresses(),
                 ServerConfig.ServerLimits.DEFAULT,
                 ServerConfig.KeepAliveConfig.DEFAULT,
                 Duration.ofSeconds(1),

@@ -23,7 +23,6 @@ import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.fixture.WatchClient;
 import dev.binnacle.store.mvcc.StoreConfig;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -154,14 +153,10 @@ class LargeResponsesTest {
     }
 
     private static HttpRequest json(TestServer server, String path, Message request) {
-        try {
-            return HttpRequest.newBuilder(
-                            URI.create("http://127.0.0.1:" + server.address().getPort() + "/v3/" + path))
-                    .POST(HttpRequest.BodyPublishers.ofString(JsonEncoding.PRINTER.print(request)))
-                    .build();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return HttpRequest.newBuilder(
+                        URI.create("http://127.0.0.1:" + server.address().getPort() + "/v3/" + path))
+                .POST(HttpRequest.BodyPublishers.ofString(JsonEncoding.print(request)))
+                .build();
     }
 
     private static String post(TestServer server, String path, Message request) {

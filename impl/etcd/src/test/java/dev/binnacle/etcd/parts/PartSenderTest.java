@@ -66,7 +66,7 @@ class PartSenderTest {
                     memory.newReservation(new ClientConnection(), loop.eventLoop(), () -> {}));
             new PartSender(
                             new PartSender.Resources(connection -> readers, memory, loop.eventLoop(), PART_BYTES),
-                            new MessageParts(sections, PART_BYTES),
+                            new MessageParts(sections, PART_BYTES, part -> part),
                             channel,
                             isComplete -> outcome = isComplete ? "complete" : "ended")
                     .start();

@@ -6,12 +6,9 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import dev.binnacle.etcd.api.KVGrpc;
-import dev.binnacle.etcd.api.RangeRequest;
-import dev.binnacle.etcd.api.RangeResponse;
+import dev.binnacle.etcd.fixture.SteppedServer;
+import dev.binnacle.etcd.grpc.TransportCall;
 import dev.binnacle.store.StoreError;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
-import io.grpc.ServerCall;
 import io.grpc.Status;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,31 +21,7 @@ class RefusalLogTest {
     private final Logger logger = (Logger) LoggerFactory.getLogger(RefusalLog.class);
     private final ListAppender<ILoggingEvent> lines = new ListAppender<>();
     private final RefusalLog log = new RefusalLog();
-    private final RangeCall call = new RangeCall();
-
-    private static final class RangeCall extends ServerCall<RangeRequest, RangeResponse> {
-        @Override
-        public MethodDescriptor<RangeRequest, RangeResponse> getMethodDescriptor() {
-            return KVGrpc.getRangeMethod();
-        }
-
-        @Override
-        public void request(int count) {}
-
-        @Override
-        public void sendHeaders(Metadata headers) {}
-
-        @Override
-        public void sendMessage(RangeResponse message) {}
-
-        @Override
-        public void close(Status status, Metadata trailers) {}
-
-        @Override
-        public boolean isCancelled() {
-            return false;
-        }
-    }
+    private final TransportCall<?, ?> call = new SteppedServer().open(KVGrpc.getRangeMethod());
 
     @BeforeEach
     void listen() {

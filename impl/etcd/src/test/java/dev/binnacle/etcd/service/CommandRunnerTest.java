@@ -2,6 +2,8 @@ package dev.binnacle.etcd.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.etcd.fixture.TestServer;
+import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.statemachine.metrics.MetricFactory;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.statemachine.request.ResponseCallback;
@@ -26,7 +28,8 @@ class CommandRunnerTest {
     private final CommandRunner runner = new CommandRunner(
             (command, callback) -> proposals.add(callback),
             1000,
-            new RequestMetrics(new MetricFactory(new PrometheusRegistry())));
+            new RequestMetrics(new MetricFactory(new PrometheusRegistry())),
+            TestServer.ampleMemory().of(Share.WRITES));
 
     private void run(Command command, int requestBytes) {
         runner.run(command, requestBytes, (response, failure) -> outcomes.add(failure == null ? "ok" : failure.name()));

@@ -337,6 +337,9 @@ final class ShapeRun {
         rewrite();
         put("quiet", 0);
         stream.receiveAll();
+        for (int burst = 0; burst < 2; burst++) { // for so short a queue, each response is one
+            server.advanceMs(1);
+        }
         meter.requireAtMost(
                 "responses before that of a quiet watch",
                 watchIds.contains(1L) ? watchIds.indexOf(1L) : Long.MAX_VALUE,

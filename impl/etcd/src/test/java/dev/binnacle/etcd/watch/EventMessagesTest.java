@@ -2,8 +2,6 @@ package dev.binnacle.etcd.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.InvalidProtocolBufferException;
-import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.store.Event;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.watch.WatchResponse.WatchedEvent;
@@ -18,11 +16,11 @@ class EventMessagesTest {
     }
 
     @Test
-    void the_watchers_of_an_event_share_its_bytes() {
+    void the_watchers_of_an_event_share_its_message() {
         WatchedEvent event = eventAt(2);
 
         long messageCount = IntStream.range(0, 1_000)
-                .map(watcher -> System.identityHashCode(messages.fieldOf(event)))
+                .map(watcher -> System.identityHashCode(messages.of(event)))
                 .distinct()
                 .count();
 
@@ -30,12 +28,9 @@ class EventMessagesTest {
     }
 
     @Test
-    void no_event_gets_the_message_of_another() throws InvalidProtocolBufferException {
+    void no_event_gets_the_message_of_another() {
         for (long revision = 1; revision <= 10_000; revision++) {
-            assertThat(WatchResponse.parseFrom(messages.fieldOf(eventAt(revision)))
-                            .getEvents(0)
-                            .getKv()
-                            .getModRevision())
+            assertThat(messages.of(eventAt(revision)).message().getKv().getModRevision())
                     .isEqualTo(revision);
         }
     }

@@ -3,17 +3,15 @@ package dev.binnacle.etcd.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.fixture.SteppedServer;
+import dev.binnacle.etcd.grpc.SharedEvent;
 import dev.binnacle.etcd.service.ResponseMapper;
 import dev.binnacle.store.Event;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.watch.WatchResponse.Canceled;
 import dev.binnacle.store.watch.WatchResponse.Events;
 import dev.binnacle.store.watch.WatchResponse.WatchedEvent;
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -34,18 +32,15 @@ class WatchResponseMapperTest {
             dev.binnacle.store.watch.WatchResponse response, boolean usesFragments, int fragmentBytesMax) {
         List<WatchResponse> messages = new ArrayList<>();
         new WatchResponseMapper(headers, fragmentBytesMax)
-                .send(response, usesFragments, fields -> messages.add(parse(fields)));
+                .send(
+                        response,
+                        usesFragments,
+                        (head, events) -> messages.add(head.toBuilder()
+                                .addAllEvents(events.stream()
+                                        .map(SharedEvent::message)
+                                        .toList())
+                                .build()));
         return messages;
-    }
-
-    private static WatchResponse parse(List<byte[]> fields) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        fields.forEach(bytes::writeBytes);
-        WatchResponse message = WatchGrpc.getWatchMethod().parseResponse(new ByteArrayInputStream(bytes.toByteArray()));
-        assertThat(bytes.toByteArray())
-                .as("the bytes of protobuf's own encoding")
-                .isEqualTo(message.toByteArray());
-        return message;
     }
 
     private WatchResponse whole(int eventCount) {

@@ -297,11 +297,11 @@ class WatchServiceTest {
     @Test
     void streams_that_require_a_leader_end_without_one_and_others_do_not() {
         ServerConfig quick = new ServerConfig(
-                ServerConfig.withDefaults(List.of(TestServer.ANY_PORT)).addresses(),
+                TestServer.withDefaults(List.of(TestServer.ANY_PORT)).addresses(),
                 ServerConfig.ServerLimits.DEFAULT,
                 ServerConfig.KeepAliveConfig.DEFAULT,
                 Duration.ofMillis(10),
-                ServerConfig.HttpAccess.UNRESTRICTED,
+                TestServer.UNRESTRICTED,
                 null);
         try (TestServer shortTimeout = new TestServer(quick)) {
             WatchClient requiring = shortTimeout.watchRequiringLeader().create("k");

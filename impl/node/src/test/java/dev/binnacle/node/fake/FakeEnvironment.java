@@ -109,7 +109,7 @@ public final class FakeEnvironment extends FakeProcess<DurableBackend> implement
     @Override
     public MemoryLimits memoryLimits() {
         long mib = 1 << 20;
-        return new MemoryLimits(QUEUED_COUNT_MAX, mib, UNAPPLIED_BYTES_MAX, mib, mib, mib, 16 * mib, 2 << 10);
+        return new MemoryLimits(QUEUED_COUNT_MAX, UNAPPLIED_BYTES_MAX, mib, mib, mib, 16 * mib, 1 + mib / 32, 2 << 10);
     }
 
     @Override

@@ -17,9 +17,9 @@ import org.openjdk.jcstress.infra.results.ZZ_Result;
 @State
 public class PendingProposalsStress {
     /** Shared by all runs, because a table has 65,536 slots. */
-    private static final PendingProposals<?> PENDING_PROPOSALS = new PendingProposals<>(1, 0, 1 << 16, Long.MAX_VALUE);
+    private static final PendingProposals<?> PENDING_PROPOSALS = new PendingProposals<>(1, 0, 1 << 16);
 
-    private final long sequence = PENDING_PROPOSALS.register((response, failure) -> {}, 0, 0);
+    private final long sequence = PENDING_PROPOSALS.register((response, failure) -> {}, 0);
 
     @Actor
     public void applied(ZZ_Result result) {

@@ -8,7 +8,6 @@ import dev.binnacle.raft.RaftConfig;
  *
  * @param queuedCountMax requests that wait for the core, for the state machine, or in one waiting list; a power of two.
  *     Twice as many proposals may be pending
- * @param pendingSizeBytesMax commands of this member's clients that are not applied yet
  * @param unappliedSizeBytesMax entries of the log that are not applied yet, from the clients of all members
  * @param logSizeBytesMax entries of the log in memory
  * @param inflightSizeBytesMax entries on their way to one follower
@@ -16,7 +15,6 @@ import dev.binnacle.raft.RaftConfig;
  */
 public record ReplicaLimits(
         int queuedCountMax,
-        long pendingSizeBytesMax,
         long unappliedSizeBytesMax,
         long logSizeBytesMax,
         long inflightSizeBytesMax,

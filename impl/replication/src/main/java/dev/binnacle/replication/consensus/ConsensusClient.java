@@ -59,7 +59,7 @@ public final class ConsensusClient<R> {
     }
 
     private void propose(byte[] command, ResponseCallback<ProposalResult<R>> callback) {
-        long sequence = register(callback, command.length);
+        long sequence = register(callback);
         if (sequence != PendingProposals.FULL && !inbox.offerProposal(payload(sequence, command))) {
             pendingProposals.fail(sequence, RequestFailure.TOO_MANY_REQUESTS);
         }
@@ -83,7 +83,7 @@ public final class ConsensusClient<R> {
                 callback.accept(null, result == null ? failure : result.refusal());
             }
         };
-        long sequence = register(onApplied, encoded.length);
+        long sequence = register(onApplied);
         if (sequence == PendingProposals.FULL) {
             return;
         }
@@ -145,10 +145,10 @@ public final class ConsensusClient<R> {
         }
     }
 
-    private long register(ResponseCallback<ProposalResult<R>> callback, int sizeBytes) {
+    private long register(ResponseCallback<ProposalResult<R>> callback) {
         long sequence = isStoreBehind.getAsBoolean()
                 ? PendingProposals.FULL
-                : pendingProposals.register(callback, clock.nowNs() + requestTimeoutNs, sizeBytes);
+                : pendingProposals.register(callback, clock.nowNs() + requestTimeoutNs);
         if (sequence == PendingProposals.FULL) {
             callback.fail(RequestFailure.TOO_MANY_REQUESTS);
         }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The callbacks of proposals that are not applied yet, by sequence number. The low bits of a sequence number are its
  * slot in a table of fixed size; slots are claimed and released with compare-and-set. The table limits the number of
- * proposals in flight, and their size in bytes is limited as well.
+ * proposals in flight. The proposer limits their size in bytes.
  */
 public final class PendingProposals<R> {
     /** Returned in place of a sequence number when no slot is free. */
@@ -28,51 +28,33 @@ public final class PendingProposals<R> {
     private final long firstSequence;
     private final AtomicLong nextSequence;
     private final AtomicLong removedCount = new AtomicLong();
-    private final long sizeBytesMax;
-    private final AtomicLong sizeBytes = new AtomicLong();
 
     /**
      * @param memberId of this member, for the header of its proposals
      * @param firstSequence higher than any sequence number of this member before its last restart, so that an entry of
      *     that time is not taken for a newer proposal
      * @param slotCount a power of two
-     * @param sizeBytesMax limit for the size of all pending proposals; a single one may be larger
      */
-    public PendingProposals(long memberId, long firstSequence, int slotCount, long sizeBytesMax) {
+    public PendingProposals(long memberId, long firstSequence, int slotCount) {
         Invariant.check(Integer.bitCount(slotCount) == 1, "the number of slots is a power of two: %d", slotCount);
         this.slots = new AtomicReferenceArray<>(slotCount);
         this.mask = slotCount - 1;
-        this.sizeBytesMax = sizeBytesMax;
+
         this.memberId = memberId;
         this.firstSequence = firstSequence;
         this.nextSequence = new AtomicLong(firstSequence);
     }
 
     /** Any thread. Returns the sequence number of the proposal, or {@link #FULL}. */
-    public long register(ResponseCallback<ProposalResult<R>> callback, long deadlineNs, int proposalSizeBytes) {
-        if (!reserve(proposalSizeBytes)) {
-            return FULL;
-        }
+    public long register(ResponseCallback<ProposalResult<R>> callback, long deadlineNs) {
         long sequence = nextSequence.getAndIncrement();
-        PendingProposal proposal = new PendingProposal(sequence, callback, deadlineNs, proposalSizeBytes);
+        PendingProposal proposal = new PendingProposal(sequence, callback, deadlineNs);
         if (!slots.compareAndSet((int) sequence & mask, null, proposal)) {
             removedCount.incrementAndGet();
-            sizeBytes.addAndGet(-proposalSizeBytes);
+
             return FULL;
         }
         return sequence;
-    }
-
-    /** A large proposal that does not fit is never counted, so that it causes no refusal of a small one. */
-    private boolean reserve(int proposalSizeBytes) {
-        long before;
-        do {
-            before = sizeBytes.get();
-            if (before > 0 && before + proposalSizeBytes > sizeBytesMax) {
-                return false;
-            }
-        } while (!sizeBytes.compareAndSet(before, before + proposalSizeBytes));
-        return true;
     }
 
     /** Any thread. Returns the callback to the first caller only; null if the proposal is not or no longer pending. */
@@ -83,14 +65,8 @@ public final class PendingProposals<R> {
             return null;
         }
         removedCount.incrementAndGet();
-        long remainingBytes = sizeBytes.addAndGet(-proposal.sizeBytes);
-        Invariant.check(remainingBytes >= 0, "the memory of a proposal is released once");
 
         return proposal.callback;
-    }
-
-    public long sizeBytesMax() {
-        return sizeBytesMax;
     }
 
     public long memberId() {
@@ -178,11 +154,10 @@ public final class PendingProposals<R> {
         private final long sequence;
         private final ResponseCallback<ProposalResult<R>> callback;
         private final long deadlineNs;
-        private final int sizeBytes;
+
         private volatile long term = NOT_PROPOSED; // written by the consensus agent
 
-        PendingProposal(long sequence, ResponseCallback<ProposalResult<R>> callback, long deadlineNs, int sizeBytes) {
-            this.sizeBytes = sizeBytes;
+        PendingProposal(long sequence, ResponseCallback<ProposalResult<R>> callback, long deadlineNs) {
             this.sequence = sequence;
             this.callback = callback;
             this.deadlineNs = deadlineNs;

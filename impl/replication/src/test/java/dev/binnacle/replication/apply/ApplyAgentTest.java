@@ -30,7 +30,7 @@ class ApplyAgentTest {
     private final ApplyAgent<Long> applier = new ApplyAgent<>(
             machine.database,
             machine,
-            new PendingProposals<>(1, 0, 16, 1 << 20),
+            new PendingProposals<>(1, 0, 16),
             new TaskQueue<>(QUEUED_COUNT_MAX, new WakeupSignal()),
             new SlowApplyMonitor(new PrometheusRegistry(), 1_000),
             clock.timers());

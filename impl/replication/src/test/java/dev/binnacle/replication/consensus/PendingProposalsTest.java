@@ -14,7 +14,7 @@ class PendingProposalsTest {
     private static final long FIRST_SEQUENCE = 1L << 40;
     private static final int SLOT_COUNT = 1 << 16;
 
-    private final PendingProposals<Long> pendingProposals = new PendingProposals<>(7, FIRST_SEQUENCE, 1 << 16, 1 << 20);
+    private final PendingProposals<Long> pendingProposals = new PendingProposals<>(7, FIRST_SEQUENCE, 1 << 16);
     private final List<RequestFailure> failures = new ArrayList<>();
     private final ResponseCallback<ProposalResult<Long>> callback = this::recordFailure;
 
@@ -26,7 +26,7 @@ class PendingProposalsTest {
 
     @Test
     void a_proposal_is_removed_once() {
-        long sequence = pendingProposals.register(callback, 0, 1);
+        long sequence = pendingProposals.register(callback, 0);
 
         assertThat(pendingProposals.remove(sequence)).isSameAs(callback);
         assertThat(pendingProposals.remove(sequence)).isNull();
@@ -34,7 +34,7 @@ class PendingProposalsTest {
 
     @Test
     void only_the_proposer_fails_a_rejected_payload() {
-        long sequence = pendingProposals.register(callback, 0, 1);
+        long sequence = pendingProposals.register(callback, 0);
 
         pendingProposals.fail(ProposalHeader.prepend(8, sequence, new byte[0]), RequestFailure.STOPPED);
         assertThat(failures).isEmpty();
@@ -45,7 +45,7 @@ class PendingProposalsTest {
 
     @Test
     void an_entry_from_before_a_restart_removes_no_proposal() {
-        long sequence = pendingProposals.register(callback, 0, 1);
+        long sequence = pendingProposals.register(callback, 0);
 
         assertThat(pendingProposals.remove(sequence - SLOT_COUNT)).isNull();
         assertThat(pendingProposals.isPending(sequence)).isTrue();
@@ -53,22 +53,22 @@ class PendingProposalsTest {
 
     @Test
     void a_full_table_rejects_proposals_until_a_slot_is_free() {
-        long first = pendingProposals.register(callback, 0, 1);
+        long first = pendingProposals.register(callback, 0);
         for (int i = 1; i < SLOT_COUNT; i++) {
-            pendingProposals.register(callback, 0, 1);
+            pendingProposals.register(callback, 0);
         }
 
-        assertThat(pendingProposals.register(callback, 0, 1)).isEqualTo(PendingProposals.FULL);
+        assertThat(pendingProposals.register(callback, 0)).isEqualTo(PendingProposals.FULL);
         assertThat(pendingProposals.count()).isEqualTo(SLOT_COUNT);
         pendingProposals.remove(first + 1);
-        assertThat(pendingProposals.register(callback, 0, 1)).isNotEqualTo(PendingProposals.FULL);
+        assertThat(pendingProposals.register(callback, 0)).isNotEqualTo(PendingProposals.FULL);
     }
 
     @Test
     void a_new_term_fails_only_proposals_of_older_terms() {
-        long old = pendingProposals.register(callback, 0, 1);
-        long current = pendingProposals.register(callback, 0, 1);
-        long unproposed = pendingProposals.register(callback, 0, 1);
+        long old = pendingProposals.register(callback, 0);
+        long current = pendingProposals.register(callback, 0);
+        long unproposed = pendingProposals.register(callback, 0);
         pendingProposals.setTerm(old, 4);
         pendingProposals.setTerm(current, 5);
 
@@ -82,38 +82,13 @@ class PendingProposalsTest {
 
     @Test
     void only_proposals_past_their_deadline_expire() {
-        pendingProposals.register(callback, 100, 1);
-        long later = pendingProposals.register(callback, 200, 1);
+        pendingProposals.register(callback, 100);
+        long later = pendingProposals.register(callback, 200);
 
         pendingProposals.expire(100, (deadlineNs, wasProposed) -> RequestFailure.TIMEOUT);
 
         assertThat(failures).containsExactly(RequestFailure.TIMEOUT);
         assertThat(pendingProposals.isPending(later)).isTrue();
         assertThat(pendingProposals.count()).isEqualTo(1);
-    }
-
-    /** A single large proposal is accepted, because otherwise it never could be. */
-    @Test
-    void proposals_beyond_the_limit_in_bytes_are_rejected_until_some_are_done() {
-        long large = pendingProposals.register(callback, 0, 2 << 20);
-        assertThat(pendingProposals.register(callback, 0, 1)).isEqualTo(PendingProposals.FULL);
-
-        pendingProposals.remove(large);
-
-        assertThat(pendingProposals.register(callback, 0, 1 << 19)).isNotEqualTo(PendingProposals.FULL);
-        assertThat(pendingProposals.register(callback, 0, 1 << 19)).isNotEqualTo(PendingProposals.FULL);
-        assertThat(pendingProposals.register(callback, 0, 1)).isEqualTo(PendingProposals.FULL);
-    }
-
-    @Test
-    void a_proposal_that_finds_no_slot_keeps_no_memory() {
-        PendingProposals<Long> twoSlots = new PendingProposals<>(7, 0, 2, 10);
-        twoSlots.register(callback, 0, 1);
-        long second = twoSlots.register(callback, 0, 1);
-        assertThat(twoSlots.register(callback, 0, 4)).isEqualTo(PendingProposals.FULL);
-
-        twoSlots.remove(second);
-
-        assertThat(twoSlots.register(callback, 0, 9)).isNotEqualTo(PendingProposals.FULL);
     }
 }

@@ -49,7 +49,7 @@ final class CounterMain {
         var environment = new PlainEnvironment<>(
                 config,
                 new ImageFiles<>(config.paths(), CounterDatabase::new),
-                new ReplicaLimits(1 << 10, 4 * MIB, 8 * MIB, 4 * MIB, 2 * MIB, 1 << 16));
+                new ReplicaLimits(1 << 10, 8 * MIB, 4 * MIB, 2 * MIB, 1 << 16));
         CounterApplication application = new CounterApplication(replies::println);
 
         Member<?> member = Member.start(config, environment, application, new Member.Listener() {

@@ -132,7 +132,7 @@ public class FakeProcess<D extends DurableState> implements ReplicaEnvironment<D
     @Override
     public ReplicaLimits limits() {
         long mib = 1 << 20;
-        return new ReplicaLimits(QUEUED_COUNT_MAX, mib, UNAPPLIED_BYTES_MAX, mib, mib, 2 << 10);
+        return new ReplicaLimits(QUEUED_COUNT_MAX, UNAPPLIED_BYTES_MAX, mib, mib, 2 << 10);
     }
 
     @Override

@@ -47,7 +47,7 @@ class LogCompactorTest {
             ApplyAgent<Long> applier = new ApplyAgent<>(
                     machine.database,
                     machine,
-                    new PendingProposals<>(1, 0, 16, 1 << 20),
+                    new PendingProposals<>(1, 0, 16),
                     new TaskQueue<>(16, signal),
                     new SlowApplyMonitor(registry, 1_000),
                     new ManualClock().timers());

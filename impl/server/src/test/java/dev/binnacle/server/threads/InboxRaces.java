@@ -31,7 +31,7 @@ final class InboxRaces {
 
     private final WakeupSignal signal = new WakeupSignal();
     private final ConsensusInbox inbox = new ConsensusInbox(CAPACITY, signal);
-    private final PendingProposals<StoreResponse> pending = new PendingProposals<>(1, 0, 2 * CAPACITY, 1 << 20);
+    private final PendingProposals<StoreResponse> pending = new PendingProposals<>(1, 0, 2 * CAPACITY);
     private final ConsensusClient<StoreResponse> client =
             new ConsensusClient<>(pending, inbox, () -> false, new SystemClock(), 0);
     private final List<Integer> proposed = new ArrayList<>(); // owned by the consensus thread

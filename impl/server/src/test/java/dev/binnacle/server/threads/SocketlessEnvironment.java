@@ -80,7 +80,7 @@ final class SocketlessEnvironment implements MemberEnvironment, Network {
     @Override
     public MemoryLimits memoryLimits() {
         long mib = 1 << 20;
-        return new MemoryLimits(64, mib, mib, mib, mib, mib, 16 * mib, 4 << 10);
+        return new MemoryLimits(64, mib, mib, mib, mib, 16 * mib, 1 + mib / 32, 4 << 10);
     }
 
     @Override

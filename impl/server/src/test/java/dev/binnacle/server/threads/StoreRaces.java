@@ -147,7 +147,7 @@ final class StoreRaces {
     private static final class RunningStore implements AutoCloseable {
         private static final long MEMBER_ID = 1;
 
-        private final PendingProposals<StoreResponse> pending = new PendingProposals<>(MEMBER_ID, 0, 8, 1 << 20);
+        private final PendingProposals<StoreResponse> pending = new PendingProposals<>(MEMBER_ID, 0, 8);
         private final CompletableFuture<Void> failure = new CompletableFuture<>();
         private final ApplyAgent<StoreResponse> applier;
         private final StoreAgent agent;
@@ -176,7 +176,7 @@ final class StoreRaces {
 
         CompletableFuture<StoreResponse> commit(Command command) {
             CompletableFuture<ProposalResult<StoreResponse>> response = new CompletableFuture<>();
-            long sequence = pending.register(callbackOf(response), 0, 1);
+            long sequence = pending.register(callbackOf(response), 0);
             byte[] payload = ProposalHeader.prepend(MEMBER_ID, sequence, CommandCodec.encode(command));
             applier.enqueueEntries(List.of(new Entry(++commitIndex, 1, EntryKind.COMMAND, payload)));
             return response.thenApply(result -> Objects.requireNonNull(result.value()));

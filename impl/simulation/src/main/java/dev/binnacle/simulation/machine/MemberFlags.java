@@ -35,7 +35,7 @@ final class MemberFlags {
     private Optional<String> fixedState = Optional.empty();
     private InitialData initialData = InitialData.NONE;
     private int queuedCountMax = 1 << 9;
-    private long pendingSizeBytesMax = 1 << 20;
+    private long unappliedSizeBytesMax = 2 << 20;
 
     MemberFlags(SimulationConfig config, int number, SimulationRandom random) {
         this.settings = config.members();
@@ -103,7 +103,7 @@ final class MemberFlags {
         set("initial-election-tick-advance", random.nextBoolean(0.7));
         if (random.nextBoolean(0.15)) {
             queuedCountMax = random.pick(List.of(4, 16));
-            pendingSizeBytesMax = random.pick(List.of(200L, 2_000L));
+            unappliedSizeBytesMax = random.pick(List.of(400L, 4_000L));
         }
     }
 
@@ -152,19 +152,19 @@ final class MemberFlags {
     }
 
     boolean hasSmallQueues() {
-        return pendingSizeBytesMax < 1 << 20;
+        return unappliedSizeBytesMax < 2 << 20;
     }
 
     MemoryLimits memoryLimits() {
         MemoryLimits usual = MemoryLimits.ofHeap(isPhysical ? PHYSICAL_HEAP_BYTES : HEAP_BYTES);
         return new MemoryLimits(
                 queuedCountMax,
-                isPhysical ? usual.pendingSizeBytesMax() : pendingSizeBytesMax,
-                isPhysical ? usual.unappliedSizeBytesMax() : 2 * pendingSizeBytesMax,
+                isPhysical ? usual.unappliedSizeBytesMax() : unappliedSizeBytesMax,
                 usual.logSizeBytesMax(),
                 usual.inflightSizeBytesMax(),
                 usual.writeBufferSizeBytesMax(),
                 usual.responseSizeBytesMax(),
+                isPhysical ? usual.responsePartSizeBytes() : 1 + unappliedSizeBytesMax / 64,
                 RING_SIZE_BYTES);
     }
 

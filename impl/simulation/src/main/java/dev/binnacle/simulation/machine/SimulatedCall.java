@@ -4,12 +4,9 @@ import dev.binnacle.etcd.grpc.CallMetadata;
 import dev.binnacle.etcd.grpc.CallOrigin;
 import dev.binnacle.etcd.grpc.PartWriter;
 import dev.binnacle.etcd.grpc.ReceivedMessage;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.grpc.TransportCall;
 import dev.binnacle.etcd.memory.ClientConnection;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
-import io.grpc.ServerCall;
-import io.grpc.ServerMethodDefinition;
 import io.grpc.Status;
 import io.netty.handler.codec.http2.Http2Error;
 import java.util.ArrayDeque;
@@ -20,15 +17,14 @@ import java.util.function.Consumer;
 final class SimulatedCall<Q, R> extends TransportCall<Q, R> implements ClientCall<Q> {
     private static final Status DISCONNECTED = Status.UNAVAILABLE.withDescription("the connection was closed");
 
-    private final ServerMethodDefinition<ReceivedMessage<Q>, R> method;
+    private final ServedMethod.Handler<Q, R> handler;
     private final ClientCall.Listener<R> client;
     private final SimulatedExecutor loop;
     private final EventQueue events;
     private final Consumer<SimulatedCall<?, ?>> onEnd;
-    private final CallOrigin origin;
-    private final Metadata headers = new Metadata();
+
     private final Deque<Q> requests = new ArrayDeque<>();
-    private ServerCall.Listener<ReceivedMessage<Q>> server = new ServerCall.Listener<>() {};
+    private TransportCall.Listener<Q> server = new TransportCall.Listener<>() {};
     private int requestedCount;
     private boolean isHalfClosePending;
     private boolean isReading = true;
@@ -36,29 +32,27 @@ final class SimulatedCall<Q, R> extends TransportCall<Q, R> implements ClientCal
     private boolean isCancelled;
 
     SimulatedCall(
-            ServerMethodDefinition<ReceivedMessage<Q>, R> method,
+            ServedMethod<Q, R> method,
             Caller caller,
             ClientCall.Listener<R> client,
             SimulatedExecutor loop,
             EventQueue events,
             Consumer<SimulatedCall<?, ?>> onEnd) {
-        this.method = method;
+        // No time passes during a step, so a connection never uses up its turn.
+        super(
+                method.descriptor(),
+                new CallOrigin(loop, Runnable::run, new ClientConnection(), null, caller.commonName(), false),
+                new CallMetadata(
+                        caller.token().isEmpty() ? null : caller.token(), caller.requiresLeader(), false, null));
+        this.handler = method.handler();
         this.client = client;
         this.loop = loop;
         this.events = events;
         this.onEnd = onEnd;
-        // No time passes during a step, so a connection never uses up its turn.
-        this.origin = new CallOrigin(loop, Runnable::run, new ClientConnection(), null, caller.commonName(), false);
-        if (!caller.token().isEmpty()) {
-            headers.put(CallMetadata.TOKEN, caller.token());
-        }
-        if (caller.requiresLeader()) {
-            headers.put(CallMetadata.HAS_LEADER, "true");
-        }
     }
 
     void start() {
-        onLoop(() -> server = method.getServerCallHandler().startCall(this, headers));
+        onLoop(() -> server = handler.start(this));
     }
 
     private void onLoop(Runnable task) {
@@ -98,11 +92,7 @@ final class SimulatedCall<Q, R> extends TransportCall<Q, R> implements ClientCal
             isEnded = true;
             toClient(() -> client.onClose(status));
             loop.execute(() -> {
-                if (isComplete) {
-                    server.onComplete();
-                } else {
-                    server.onCancel();
-                }
+                server.onEnd(!isComplete);
                 onEnd.accept(this);
             });
         }
@@ -145,9 +135,6 @@ final class SimulatedCall<Q, R> extends TransportCall<Q, R> implements ClientCal
     }
 
     @Override
-    public void sendHeaders(Metadata responseHeaders) {}
-
-    @Override
     public void sendMessage(R response) {
         if (!isEnded) {
             toClient(() -> client.onMessage(response));
@@ -155,7 +142,7 @@ final class SimulatedCall<Q, R> extends TransportCall<Q, R> implements ClientCal
     }
 
     @Override
-    public void close(Status status, Metadata trailers) {
+    public void close(Status status) {
         end(status, true);
     }
 
@@ -164,14 +151,8 @@ final class SimulatedCall<Q, R> extends TransportCall<Q, R> implements ClientCal
         return isReading && !isEnded;
     }
 
-    @Override
-    public boolean isCancelled() {
+    boolean isCancelled() {
         return isCancelled;
-    }
-
-    @Override
-    public CallOrigin origin() {
-        return origin;
     }
 
     @Override
@@ -182,10 +163,5 @@ final class SimulatedCall<Q, R> extends TransportCall<Q, R> implements ClientCal
     @Override
     public void reset(Http2Error error) {
         disconnect();
-    }
-
-    @Override
-    public MethodDescriptor<ReceivedMessage<Q>, R> getMethodDescriptor() {
-        return method.getMethodDescriptor();
     }
 }

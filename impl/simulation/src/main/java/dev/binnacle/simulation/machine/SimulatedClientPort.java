@@ -3,7 +3,7 @@ package dev.binnacle.simulation.machine;
 import dev.binnacle.config.AuthenticationFactory;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.etcd.EtcdServices;
-import dev.binnacle.etcd.grpc.ReceivedMessage;
+import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.memory.MemoryAccount;
 import dev.binnacle.etcd.rpc.MemberApi;
 import dev.binnacle.etcd.rpc.RpcMetrics;
@@ -13,10 +13,9 @@ import dev.binnacle.etcd.token.SigningKey;
 import dev.binnacle.etcd.token.TokenProvider;
 import dev.binnacle.replication.ClientPort;
 import dev.binnacle.replication.config.StartException;
+import dev.binnacle.statemachine.request.RequestWaits;
 import dev.binnacle.store.mvcc.View;
 import io.grpc.MethodDescriptor;
-import io.grpc.ServerMethodDefinition;
-import io.grpc.ServerServiceDefinition;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import java.util.HashMap;
@@ -36,7 +35,7 @@ final class SimulatedClientPort implements ClientPort {
     private final PrometheusRegistry registry;
     private final SimulatedExecutor loop;
     private final EtcdServices services;
-    private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
+    private final Map<String, ServedMethod<?, ?>> methods = new HashMap<>();
     private final Set<SimulatedCall<?, ?>> calls = new LinkedHashSet<>();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
     private boolean acceptsCalls;
@@ -60,7 +59,7 @@ final class SimulatedClientPort implements ClientPort {
                 new AuthenticationConfig(tokens, flags.bcryptCost(), true),
                 member,
                 registry,
-                new RpcMetrics(registry, false, Duration.ofDays(1)),
+                new RpcMetrics(registry, false, Duration.ofDays(1), _ -> RequestWaits.NONE),
                 new ServiceEnvironment(
                         timer,
                         (name, threads, waiting) -> process.newExecutor(name),
@@ -71,10 +70,7 @@ final class SimulatedClientPort implements ClientPort {
                                 () -> member.view().heapBytes(),
                                 timer,
                                 process::nowNs)));
-        for (ServerServiceDefinition service : services.definitions()) {
-            service.getMethods()
-                    .forEach(method -> methods.put(method.getMethodDescriptor().getFullMethodName(), method));
-        }
+        services.definitions().forEach(method -> methods.put(method.descriptor().getFullMethodName(), method));
     }
 
     View view() {
@@ -92,8 +88,7 @@ final class SimulatedClientPort implements ClientPort {
 
     @SuppressWarnings("unchecked") // the services define each method with the types of its descriptor
     <Q, R> ClientCall<Q> call(MethodDescriptor<Q, R> method, Caller caller, ClientCall.Listener<R> listener) {
-        var definition = (ServerMethodDefinition<ReceivedMessage<Q>, R>)
-                Objects.requireNonNull(methods.get(method.getFullMethodName()));
+        var definition = (ServedMethod<Q, R>) Objects.requireNonNull(methods.get(method.getFullMethodName()));
         SimulatedCall<Q, R> call =
                 new SimulatedCall<>(definition, caller, listener, loop, process.events(), this::onEnd);
         calls.add(call);

@@ -20,6 +20,7 @@ final class ProposalQueue {
     private final WaitingList<byte[]> awaitingLeader;
     private final BiConsumer<Long, List<Long>> refusals;
     private final LongSupplier nextDeadlineNs;
+    private final long forwardedBytesMax;
     private final AtomicLong forwardedBytes = new AtomicLong(); // of other members, which took this one for the leader
 
     /** @param refusals tells another member the sequence numbers of its proposals that will not enter the log */
@@ -28,9 +29,11 @@ final class ProposalQueue {
             BiConsumer<Long, List<Long>> refusals,
             Timers timers,
             int countMax,
+            long forwardedBytesMax,
             LongSupplier nextDeadlineNs) {
         this.pendingProposals = pendingProposals;
         this.refusals = refusals;
+        this.forwardedBytesMax = forwardedBytesMax;
         this.nextDeadlineNs = nextDeadlineNs;
         this.awaitingLeader = new WaitingList<>(timers, countMax, this::release); // the proposer reports the timeout
     }
@@ -56,8 +59,8 @@ final class ProposalQueue {
 
     /**
      * Keeps proposals that the core rejected until {@link #retry}. Those without a proposer are dropped: they are
-     * proposed again. {@link PendingProposals} limits those of this member; those of others have the same limit in
-     * bytes.
+     * proposed again. {@link PendingProposals} limits those of this member; those of others may take as much as
+     * in a leader.
      */
     void awaitLeader(List<byte[]> payloads) {
         List<byte[]> excess = new ArrayList<>();
@@ -65,7 +68,7 @@ final class ProposalQueue {
             boolean isOwn = pendingProposals.isOwn(payload);
             boolean mayWait = isOwn
                     || (ProposalHeader.proposerId(payload) != ProposalHeader.NO_PROPOSER
-                            && forwardedBytes.get() < pendingProposals.sizeBytesMax());
+                            && forwardedBytes.get() < forwardedBytesMax);
             if (!mayWait || awaitingLeader.add(payload, nextDeadlineNs.getAsLong()) == WaitingList.FULL) {
                 excess.add(payload);
             } else if (isOwn) {

@@ -39,8 +39,13 @@ final class RequestQueues {
                 node.peers().request(proposerId, PROPOSALS_REFUSED, sequences, (reply, failure) -> {});
         int countMax = node.limits().queuedCountMax();
         // Each member may have twice as many pending proposals, and the leader also keeps those of others.
-        this.proposals =
-                new ProposalQueue(pendingProposals, refusals, node.timers(), 3 * countMax, node::nextDeadlineNs);
+        this.proposals = new ProposalQueue(
+                pendingProposals,
+                refusals,
+                node.timers(),
+                3 * countMax,
+                node.limits().unappliedSizeBytesMax(),
+                node::nextDeadlineNs);
         this.reads = new ReadQueue(node.timers(), countMax);
         this.changes = new MembershipChangeQueue(node, pendingProposals);
         node.peers().serve(PROPOSALS_REFUSED, (sequences, callback) -> {

@@ -16,15 +16,14 @@ class ProposalQueueTest {
     private static final long MEMBER_ID = 1;
     private static final long TIMEOUT_NS = 100;
 
-    private final PendingProposals<Long> pending = new PendingProposals<>(MEMBER_ID, 1, 1 << 16, 1_000);
+    private final PendingProposals<Long> pending = new PendingProposals<>(MEMBER_ID, 1, 1 << 16);
     private final Map<Long, List<Long>> refusals = new HashMap<>();
     private final ManualClock clock = new ManualClock();
     private final ProposalQueue queue =
-            new ProposalQueue(pending, refusals::put, clock.timers(), 4, () -> clock.nowNs() + TIMEOUT_NS);
+            new ProposalQueue(pending, refusals::put, clock.timers(), 4, 1_000, () -> clock.nowNs() + TIMEOUT_NS);
 
     private byte[] own() {
-        return ProposalHeader.prepend(
-                MEMBER_ID, pending.register((response, failure) -> {}, TIMEOUT_NS, 1), new byte[1]);
+        return ProposalHeader.prepend(MEMBER_ID, pending.register((response, failure) -> {}, TIMEOUT_NS), new byte[1]);
     }
 
     private static byte[] forwarded(long sequence) {

@@ -32,7 +32,7 @@ class RequestTimeoutsTest {
                     Map.of()),
             new ManualClock(),
             id -> id);
-    private final PendingProposals<Long> proposals = new PendingProposals<>(1, 0, 1 << 16, 1L << 20);
+    private final PendingProposals<Long> proposals = new PendingProposals<>(1, 0, 1 << 16);
     private boolean isIsolated;
     private final RequestTimeouts timeouts = new RequestTimeouts(proposals, state, () -> isIsolated, TIMEOUT_NS);
 
@@ -67,7 +67,7 @@ class RequestTimeoutsTest {
     void writes_of_an_earlier_term_fail_only_after_a_while() {
 
         List<RequestFailure> failures = new ArrayList<>();
-        long sequence = proposals.register((response, failure) -> failures.add(failure), Long.MAX_VALUE, 1);
+        long sequence = proposals.register((response, failure) -> failures.add(failure), Long.MAX_VALUE);
         proposals.setTerm(sequence, 4);
         timeouts.published(new AppliedState(0, 5, MemberTable.EMPTY));
 
