@@ -72,7 +72,11 @@ public final class EtcdServer implements AutoCloseable {
                 && member.view().authState().isEnabled();
         HttpService http = config.httpAccess().hasGateway()
                 ? new JsonGateway(
-                        services.definitions(), services.readExecutor(), authenticatesByCertificate, endpoints)
+                        services.definitions(),
+                        services.readExecutor(),
+                        config.limits().heapBytes(),
+                        authenticatesByCertificate,
+                        endpoints)
                 : endpoints;
         ClientUsage usage = new ClientUsage(listeners.clientLimiter(), listeners.memory(), environment.clockNs());
         usage.register(registry, metrics::overloadCount);

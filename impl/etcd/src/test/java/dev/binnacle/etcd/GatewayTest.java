@@ -188,6 +188,26 @@ class GatewayTest {
     }
 
     @Test
+    void an_event_that_takes_more_than_a_twentieth_of_the_heap_ends_its_watch() throws Exception {
+        var limits = new ServerConfig.ServerLimits(1 << 20, 128, 1000, 2, 16 << 20);
+        try (TestServer small = new TestServer(TestServer.withLimits(limits))) {
+            HttpRequest request = HttpRequest.newBuilder(
+                            URI.create("http://127.0.0.1:" + small.address().getPort() + "/v3/watch"))
+                    .POST(HttpRequest.BodyPublishers.ofString("{\"create_request\":{\"key\":\"aw==\"}}"))
+                    .build();
+            try (BufferedReader watch = lines(client.send(request, HttpResponse.BodyHandlers.ofInputStream()))) {
+                watch.readLine();
+
+                small.put("k", "x".repeat(900_000));
+
+                assertThat(watch.readLine())
+                        .startsWith("{\"error\":{\"code\":8,")
+                        .contains("is too large");
+            }
+        }
+    }
+
+    @Test
     void a_client_that_does_not_read_misses_nothing() throws Exception {
         try (BufferedReader watch = lines(send("POST", "/v3/watch", "{\"create_request\":{\"key\":\"aw==\"}}"))) {
             watch.readLine();

@@ -26,10 +26,8 @@ import org.slf4j.LoggerFactory;
 final class JsonCall<Q, R> extends TransportCall<Q, R> implements HttpExchange.ExchangeListener {
     private static final Logger LOG = LoggerFactory.getLogger(JsonCall.class);
 
-    /** The conversion to JSON takes about five times the size of a message. */
-    private static final long MESSAGE_BYTES_MAX = Runtime.getRuntime().maxMemory() / 20;
-
     private final ServedMethod<Q, R> served;
+    private final long responseBytesMax;
     private final HttpExchange exchange;
     private final JsonRequestReader requestReader;
     private final JsonResponseWriter responseWriter;
@@ -45,9 +43,11 @@ final class JsonCall<Q, R> extends TransportCall<Q, R> implements HttpExchange.E
             HttpRequest request,
             CallMetadata metadata,
             HttpExchange exchange,
-            JsonResponseWriter responseWriter) {
+            JsonResponseWriter responseWriter,
+            long responseBytesMax) {
         super(method.descriptor(), exchange.originOfCall(request.client().address()), metadata);
         this.served = method;
+        this.responseBytesMax = responseBytesMax;
         this.requestReader = new JsonRequestReader(
                 method.descriptor().getType().clientSendsOneMessage(), request.body(), exchange.isWebSocket());
         this.exchange = exchange;
@@ -131,13 +131,13 @@ final class JsonCall<Q, R> extends TransportCall<Q, R> implements HttpExchange.E
 
     /** Otherwise ends the call. */
     private boolean fitsHeap(long sizeBytes) {
-        if (sizeBytes > MESSAGE_BYTES_MAX) {
+        if (sizeBytes > responseBytesMax) {
             LOG.warn(
                     "refused a response of /{} in JSON: it takes more than a twentieth of the heap (use gRPC, or raise -Xmx in BINNACLE_JAVA_OPTS)",
                     method().getFullMethodName());
             fail(EtcdErrors.of(StoreError.RESPONSE_TOO_LARGE));
         }
-        return sizeBytes <= MESSAGE_BYTES_MAX;
+        return sizeBytes <= responseBytesMax;
     }
 
     @Override

@@ -45,6 +45,7 @@ public final class JsonGateway implements HttpService {
 
     private final Map<String, ServedMethod<?, ?>> methods = new HashMap<>();
     private final Executor executor;
+    private final long responseBytesMax;
     private final BooleanSupplier authenticatesByCertificate;
     private final HttpService fallback;
 
@@ -57,10 +58,12 @@ public final class JsonGateway implements HttpService {
     public JsonGateway(
             List<ServedMethod<?, ?>> served,
             Executor executor,
+            long heapBytes,
             BooleanSupplier authenticatesByCertificate,
             HttpService fallback) {
         served.forEach(method -> methods.put(method.descriptor().getFullMethodName(), method));
         this.executor = executor;
+        this.responseBytesMax = heapBytes / 20; // the conversion takes about five times the size of a message
         this.authenticatesByCertificate = authenticatesByCertificate;
         this.fallback = fallback;
     }
@@ -104,7 +107,8 @@ public final class JsonGateway implements HttpService {
             boolean isStream = !method.getType().serverSendsOneMessage();
             ServedMethod<?, ?> served = Objects.requireNonNull(methods.get(method.getFullMethodName()));
             JsonResponseWriter responses = new JsonResponseWriter(exchange, isStream, executor);
-            new JsonCall<>(served, request, metadata(request, isWebSocket), exchange, responses).start();
+            new JsonCall<>(served, request, metadata(request, isWebSocket), exchange, responses, responseBytesMax)
+                    .start();
         }
     }
 
@@ -113,7 +117,7 @@ public final class JsonGateway implements HttpService {
     }
 
     private static CallMetadata metadata(HttpRequest request, boolean isWebSocket) {
-        Map<CharSequence, CharSequence> headers = new HashMap<>();
+        Map<String, String> headers = new HashMap<>();
         BiConsumer<String, String> replace =
                 (name, value) -> headers.compute(name, (_, old) -> value.isEmpty() ? old : value);
         replace.accept("authorization", isWebSocket ? TokenCookie.of(request).orElse("") : "");

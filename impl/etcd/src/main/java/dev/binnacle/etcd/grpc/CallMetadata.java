@@ -18,13 +18,13 @@ public record CallMetadata(
     private static final String BEARER_PREFIX = "Bearer ";
 
     /** Of several values, the last one counts. */
-    public static CallMetadata of(Iterable<Map.Entry<CharSequence, CharSequence>> headers) {
+    public static <T extends CharSequence> CallMetadata of(Iterable<Map.Entry<T, T>> headers) {
         String token = null;
         String authorization = null;
         boolean requiresLeader = false;
         boolean isFromGateway = false;
         AsciiString version = null;
-        for (Map.Entry<CharSequence, CharSequence> header : headers) {
+        for (Map.Entry<T, T> header : headers) {
             switch (header.getKey().toString()) {
                 case "token" -> token = header.getValue().toString();
                 case "authorization" -> authorization = header.getValue().toString();

@@ -43,7 +43,7 @@ public final class HealthService {
         return List.of(
                 methods.unary(HealthGrpc.getCheckMethod(), HealthService::check),
                 methods.unary(LIST_METHOD, (request, call) -> call.send(list())),
-                methods.stream(HealthGrpc.getWatchMethod(), HealthWatch::new));
+                methods.stream(HealthGrpc.getWatchMethod(), stream -> request -> watch(request, stream)));
     }
 
     private static void check(HealthCheckRequest request, UnaryCall<HealthCheckResponse> call) {
@@ -75,13 +75,9 @@ public final class HealthService {
     }
 
     /** Sends the status once, because it never changes, and keeps the stream open. */
-    private record HealthWatch(StreamingCall<HealthCheckResponse> stream)
-            implements StreamingCall.RequestListener<HealthCheckRequest> {
-        @Override
-        public void onMessage(HealthCheckRequest request) {
-            boolean isServer = request.getService().isEmpty();
-            stream.send(response(isServer ? ServingStatus.SERVING : ServingStatus.SERVICE_UNKNOWN));
-            stream.requestNext(); // delivers the half-close
-        }
+    private static void watch(HealthCheckRequest request, StreamingCall<HealthCheckResponse> stream) {
+        boolean isServer = request.getService().isEmpty();
+        stream.send(response(isServer ? ServingStatus.SERVING : ServingStatus.SERVICE_UNKNOWN));
+        stream.requestNext(); // delivers the half-close
     }
 }
