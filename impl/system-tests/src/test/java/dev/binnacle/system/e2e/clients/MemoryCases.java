@@ -116,9 +116,9 @@ final class MemoryCases {
         for (int i = 0; i < 100; i++) {
             unread.add(filler.start(Request.watch("stalled", revision)));
         }
-        Waits.until(
+        Waits.until( // a busy member logs a stream again if it has not ended it by its next check
                 "more streams have stalled than those of the clients",
-                () -> stalledCount(trial) > trial.links().size());
+                () -> stalledCount(trial) > 2 * trial.links().size());
         unread.forEach(PlainClient.Call::readAll);
         Waits.until("an unread stream ends", () -> unread.stream().anyMatch(PlainClient.Call::hasEnded));
         unread.stream()
