@@ -20,32 +20,41 @@ import java.util.Set;
 final class ServedVersion {
     /** Groups whose version {@code v1} takes the fields of the earlier ones, or those that are converted here. */
     private static final Set<String> GROUPS = Set.of(
+            "admissionregistration.k8s.io",
             "apiextensions.k8s.io",
             "apiregistration.k8s.io",
             "apps",
             "batch",
             "flowcontrol.apiserver.k8s.io",
             "policy",
-            "rbac.authorization.k8s.io");
+            "rbac.authorization.k8s.io",
+            "storagemigration.k8s.io");
 
     /** In other groups, newer kinds are still served as beta versions. */
     private static final Map<String, String> VERSIONS_BY_KIND = Map.ofEntries(
             Map.entry("CSIDriver", "storage.k8s.io/v1"),
             Map.entry("CSINode", "storage.k8s.io/v1"),
             Map.entry("CSIStorageCapacity", "storage.k8s.io/v1"),
+            Map.entry("ClusterTrustBundle", "certificates.k8s.io/v1"),
             Map.entry("DaemonSet", "apps/v1"),
             Map.entry("Deployment", "apps/v1"),
+            Map.entry("DeviceClass", "resource.k8s.io/v1"),
+            Map.entry("IPAddress", "networking.k8s.io/v1"),
             Map.entry("Ingress", "networking.k8s.io/v1"),
             Map.entry("IngressClass", "networking.k8s.io/v1"),
             Map.entry("Lease", "coordination.k8s.io/v1"),
-            Map.entry("MutatingWebhookConfiguration", "admissionregistration.k8s.io/v1"),
             Map.entry("NetworkPolicy", "networking.k8s.io/v1"),
             Map.entry("PriorityClass", "scheduling.k8s.io/v1"),
             Map.entry("ReplicaSet", "apps/v1"),
             Map.entry("RuntimeClass", "node.k8s.io/v1"),
+            Map.entry("ServiceCIDR", "networking.k8s.io/v1"),
             Map.entry("StorageClass", "storage.k8s.io/v1"),
-            Map.entry("ValidatingWebhookConfiguration", "admissionregistration.k8s.io/v1"),
-            Map.entry("VolumeAttachment", "storage.k8s.io/v1"));
+            Map.entry("VolumeAttachment", "storage.k8s.io/v1"),
+            Map.entry("VolumeAttributesClass", "storage.k8s.io/v1"));
+
+    /** Versions whose kinds all have the same fields in a later one. */
+    private static final Map<String, String> SUCCESSORS =
+            Map.of("autoscaling/v2beta2", "autoscaling/v2", "resource.k8s.io/v1beta2", "resource.k8s.io/v1");
 
     private ServedVersion() {}
 
@@ -72,8 +81,9 @@ final class ServedVersion {
     }
 
     private static String servedVersion(String stored, String kind) {
-        if (stored.equals("autoscaling/v2beta2")) {
-            return "autoscaling/v2";
+        String successor = SUCCESSORS.get(stored);
+        if (successor != null) {
+            return successor;
         }
         boolean isBuiltIn = KubernetesTypes.get().typeOf(stored, kind).isPresent();
         if (!isBuiltIn || !stored.contains("/v1beta")) {

@@ -8,6 +8,8 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Encodings, versions and managers as the API server stores them. */
 class StoredFormsTest {
@@ -70,6 +72,25 @@ class StoredFormsTest {
                   defaultBackend: {service: {name: a, port: {number: 80}}},
                   rules: [{http: {paths: [
                     {pathType: ImplementationSpecific, backend: {service: {name: b, port: {name: web}}}}]}}]}}"""));
+    }
+
+    /** By default, Kubernetes 1.38 serves none of these versions, although it still stores the first three. */
+    @ParameterizedTest
+    @CsvSource({
+        "certificates.k8s.io, v1beta1, ClusterTrustBundle",
+        "storagemigration.k8s.io, v1beta1, StorageVersionMigration",
+        "resource.k8s.io, v1beta2, DeviceTaintRule",
+        "resource.k8s.io, v1beta2, ResourceClaimTemplate",
+        "resource.k8s.io, v1beta1, DeviceClass",
+        "admissionregistration.k8s.io, v1beta1, MutatingAdmissionPolicy",
+        "networking.k8s.io, v1beta1, ServiceCIDR",
+        "networking.k8s.io, v1beta1, IPAddress",
+        "storage.k8s.io, v1beta1, VolumeAttributesClass"
+    })
+    void the_manifest_of_a_kind_that_has_left_its_beta_version_has_v1(String group, String version, String kind) {
+        JsonObject stored = json("{apiVersion: '%s/%s', kind: %s}".formatted(group, version, kind));
+
+        assertThat(Manifest.of(stored).get("apiVersion").getAsString()).isEqualTo(group + "/v1");
     }
 
     /** Both managers have written within the same second. */
