@@ -111,7 +111,11 @@ func (s *Server) monitor(log io.Reader) {
 		}
 	}
 	if err := s.command.Wait(); !s.isStopped.Load() {
-		s.failure <- fmt.Errorf("the member ended (%v):\n%s", err, strings.Join(lastLines, ""))
+		output := strings.Join(lastLines, "")
+		if strings.Contains(strings.ToLower(output), syscall.EADDRINUSE.Error()) {
+			err = syscall.EADDRINUSE // the tests then try other ports
+		}
+		s.failure <- fmt.Errorf("the member ended (%w):\n%s", err, output)
 	}
 }
 

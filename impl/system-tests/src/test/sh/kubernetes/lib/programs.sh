@@ -1,9 +1,26 @@
 # shellcheck shell=bash
-# Sourced by the suites that run Kubernetes. Fetches its programs into target/, and installs nothing on the machine.
+# Sourced by the suites that run Kubernetes. Builds or fetches its programs into target/, and installs nothing on the machine.
 repository=$(cd "$(dirname "${BASH_SOURCE[0]}")/../../../../../../.." && pwd)
 
-# Prints the folder with kubeadm, kubelet, kubectl and the control plane of a release, from conda-forge.
-kubernetes_programs() { # version
+# Prints the folder with kubeadm, kubelet, kubectl and the control plane, built from our Go module. The first build takes
+# about 20 minutes of CPU time.
+kubernetes_programs() (
+    set -e
+    cd "$repository/impl/system-tests/src/test/go/kubernetes"
+    version=$(go list -m -f '{{.Version}}' k8s.io/kubernetes)
+    folder=$repository/target/kubernetes-$version stamp='-X k8s.io/component-base/version'
+    if [ ! -d "$folder" ]; then
+        echo "building Kubernetes $version, once" >&2
+        IFS=. read -r major minor _ <<<"${version#v}"
+        CGO_ENABLED=0 go build -o "$folder.partial/" \
+            -ldflags="-s -w $stamp.gitVersion=$version $stamp.gitMajor=$major $stamp.gitMinor=$minor" tool
+        mv "$folder.partial" "$folder"
+    fi
+    echo "$folder"
+)
+
+# Prints the folder with the same programs of an earlier release, from conda-forge.
+packaged_kubernetes() { # version
     local prefix=$repository/target/kubernetes-$1
     [ -x "$prefix/bin/kubectl" ] ||
         micromamba create -y -q -p "$prefix" -c conda-forge "kubernetes-server=$1" "kubernetes-client=$1" >&2
