@@ -74,7 +74,7 @@ final class ResponseSender implements StreamOutput.WriteListener {
         }
     }
 
-    /** Further fields of {@code restBytes} follow the message, and the buffer has room for {@code copiedBytes} of them. */
+    /** Further fields of {@code restBytes} follow. The buffer has room for {@code copiedBytes} of them. */
     private ByteBuf encode(MessageLite message, int restBytes, int copiedBytes) {
         int sizeBytes = message.getSerializedSize();
         ByteBuf data = allocate(TransportCall.PREFIX_BYTES + sizeBytes + copiedBytes);
