@@ -211,6 +211,7 @@ class GrpcCallTest {
     @Test
     void a_response_in_json_counts_until_its_client_has_read_it() throws IOException {
         server.put("k", LARGE_VALUE);
+        server.put("j", "v".repeat(55_000)); // fits beside the large value, but not five times
         try (RawHttp2Client client = new RawHttp2Client(server.address())) {
             client.send(
                     HEADERS,
@@ -218,7 +219,7 @@ class GrpcCallTest {
                     1,
                     RawHttp2Client.headers(
                             ":method", "POST", ":scheme", "http", ":path", "/v3/kv/range", ":authority", "a"));
-            client.send(DATA, END_STREAM, 1, "{\"key\":\"aw==\"}".getBytes(StandardCharsets.UTF_8));
+            client.send(DATA, END_STREAM, 1, "{\"key\":\"ag==\"}".getBytes(StandardCharsets.UTF_8));
             client.next(DATA);
 
             assertThat(TestServer.errorOf(() -> rewrite("k"))).contains("until clients have read");

@@ -59,7 +59,7 @@ class LayersTest {
     private static final DescribedPredicate<HasName> MEASURING = named(
             "etcd.kv.KvService",
             "etcd.maintenance.(MaintenanceMetrics|MaintenanceService|SnapshotStreamHandler)",
-            "etcd.rpc.(SlowCallLog|StreamingCall|UnaryCall)",
+            "etcd.rpc.(ServedCall|SlowCallLog|StreamingCall|UnaryCall)",
             "etcd.service.(CommandRunner|RequestMetrics)",
             "etcd.watch.WatchResponseQueue",
             "statemachine.metrics.MetricFactory");
