@@ -22,6 +22,9 @@ public final class WireComparison {
     /** Its own test fails for an RPC or a path that it lacks. */
     private static final String ALL_PATHS = "impl/etcd/src/test/resources/required-rights.txt";
 
+    /** A busy etcd sometimes answers only the first of these requests, so its recorded answer is the judge. */
+    private static final String RACE_IN_ETCD = "/v3/lease/keepalive many";
+
     private final Path root;
     private final String protocol;
     private final Map<String, List<String>> pathsByRpc = new LinkedHashMap<>();
@@ -46,7 +49,9 @@ public final class WireComparison {
         Files.writeString(folder.resolve("etcd-" + args[0] + ".txt"), etcd.text());
         Files.writeString(folder.resolve("binnacle-" + args[0] + ".txt"), binnacle.text());
 
-        List<String> findings = comparison.findingsOf(etcd, binnacle);
+        Map<String, Map<String, String>> judge = new LinkedHashMap<>(etcd.cases());
+        judge.replace(RACE_IN_ETCD, comparison.recordedEtcd().cases().get(RACE_IN_ETCD));
+        List<String> findings = comparison.findingsOf(new Transcript(judge), binnacle);
         if (findings.isEmpty()) {
             comparison.findingsOf(comparison.recordedEtcd(), binnacle).stream()
                     .map(finding -> "copy the transcript of etcd from " + folder + " to " + RESOURCES + ": " + finding)
