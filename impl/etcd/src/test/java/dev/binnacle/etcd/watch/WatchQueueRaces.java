@@ -106,6 +106,7 @@ final class WatchQueueRaces {
         }
         done.join();
         server.run();
+        server.advanceMs(1); // for so short a queue, each response is a burst, after which events are gathered
     }
 
     private static CompletableFuture<Void> onNewThread(Runnable task) {
