@@ -39,6 +39,12 @@ final class WatchQueueRaces {
         server.member.queuedCountMax = 1;
         SteppedCall<WatchRequest, WatchResponse> client = server.open(WatchGrpc.getWatchMethod());
         WatchSink queue = server.member.watchSink;
+        // Here each response is a burst. After one wait in vain, the next 16 set no timer that could hide a race.
+        for (long revision = -1; revision <= 0; revision++) {
+            assertThat(queue.offer(eventOf(revision, 100))).isTrue();
+            server.run();
+        }
+        server.advanceMs(1);
 
         while (acceptedRevision < REVISION_COUNT) {
             runBesideTheEventLoop(() -> offerUntilRefused(queue));
@@ -106,7 +112,6 @@ final class WatchQueueRaces {
         }
         done.join();
         server.run();
-        server.advanceMs(1); // for so short a queue, each response is a burst, after which events are gathered
     }
 
     private static CompletableFuture<Void> onNewThread(Runnable task) {
@@ -123,6 +128,7 @@ final class WatchQueueRaces {
         return client.responses().stream()
                 .flatMap(response -> response.getEventsList().stream())
                 .map(event -> event.getKv().getModRevision())
+                .filter(revision -> revision > 0)
                 .toList();
     }
 }
