@@ -37,6 +37,10 @@ enum Cause {
             Verb.EMPTY,
             Verb.RESTORE,
             Verb.FORGET),
+    OTHER_RESTORE(
+            "it has lost its data, and the member that could send it was restored differently",
+            "belongs to a restored cluster, and .* has other data.*restore the same backup on every member",
+            Verb.RESTORE),
     TWO_CLUSTERS(
             "it is empty, and its peers belong to different clusters", "belong to different clusters", Verb.RESTORE),
     NOT_LISTED(

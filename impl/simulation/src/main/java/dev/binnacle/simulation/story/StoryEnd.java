@@ -112,7 +112,7 @@ final class StoryEnd {
         } else if (story.has(Verb.ISOLATE) && waits.containsValue(Cause.OWN_CLUSTER)) {
             cluster.runOnly(List.of()); // the former members stay off, and the survivor still has its flag
         } else if (story.has(Verb.RESTORE)
-                && Stream.of(Cause.REFUSED, Cause.TWO_CLUSTERS, Cause.OWN_CLUSTER)
+                && Stream.of(Cause.REFUSED, Cause.OTHER_RESTORE, Cause.TWO_CLUSTERS, Cause.OWN_CLUSTER)
                         .anyMatch(waits::containsValue)) {
             operator.restoreAll();
         } else {

@@ -146,6 +146,13 @@ class StoriesTest {
     }
 
     @Test
+    void a_member_that_has_lost_its_data_names_a_way_out_if_its_only_peer_has_another_restore() {
+        SimulationResult result = Simulation.run(1799443900000059L);
+
+        assertThat(result.isOk()).as(result::summary).isTrue();
+    }
+
+    @Test
     void a_rescue_of_a_serving_cluster_keeps_the_writes_that_are_newer_than_its_order() {
         assertThat(play("found 3 auto; write; rescue 1; restart 1; restart 2; restart 3; serve 123"))
                 .isEqualTo(Ending.ALL_SERVE);
