@@ -38,7 +38,7 @@ class KillSystemTest {
                 load.awaitNextAckMs();
                 cluster.kill(leader);
                 gapsMs.add(load.awaitNextAckMs());
-                cluster.restart(leader);
+                load.slowlyDuring(() -> cluster.restart(leader));
             }
             load.stop();
 
@@ -57,12 +57,10 @@ class KillSystemTest {
                 for (int member = 0; member < 3; member++) {
                     cluster.kill(member);
                 }
-                for (int member = 0; member < 3; member++) {
-                    cluster.launch(member);
-                }
-                for (int member = 0; member < 3; member++) {
-                    cluster.server(member).awaitReady();
-                }
+                load.slowlyDuring(() -> {
+                    cluster.members().forEach(cluster::launch);
+                    cluster.awaitReady(cluster.members());
+                });
             }
             load.awaitNextAckMs();
             load.stop();

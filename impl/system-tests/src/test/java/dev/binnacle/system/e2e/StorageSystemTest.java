@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -64,7 +65,7 @@ class StorageSystemTest {
             cluster.kill(damagedMember);
             cutNewestWrites(newestSegment(cluster, damagedMember), LOST_WRITE_COUNT);
 
-            assertThat(heal(cluster, damagedMember)).contains("has lost data");
+            assertThat(heal(cluster, damagedMember, load)).contains("has lost data");
             load.awaitAcks(50);
             load.stop();
             assertAllAgree(cluster, load);
@@ -83,7 +84,7 @@ class StorageSystemTest {
             Path segment = newestSegment(cluster, damagedMember);
             flipBitInTheMiddle(segment);
 
-            assertThat(heal(cluster, damagedMember))
+            assertThat(heal(cluster, damagedMember, load))
                     .contains(segment.getFileName().toString())
                     .containsPattern("entry \\d+");
             load.awaitAcks(50);
@@ -115,15 +116,11 @@ class StorageSystemTest {
     }
 
     /** Starts the member, and returns the line with which it reports its loss. */
-    private static String heal(TestCluster cluster, int member) throws IOException {
+    private static String heal(TestCluster cluster, int member, WriteLoad load) throws IOException {
         RunningServer server = cluster.launch(member);
-        String finding = Poll.await(
-                "the finding",
-                () -> server.log()
-                        .lines()
-                        .filter(line -> line.contains("asks the other members"))
-                        .findFirst()
-                        .orElse(null));
+        Predicate<String> isFinding = line -> line.contains("asks the other members");
+        load.slowlyDuring(() -> Poll.until("the finding", () -> isFinding.test(server.log())));
+        String finding = server.log().lines().filter(isFinding).findFirst().orElseThrow();
         Poll.await("a write", () -> cluster.client(member).put("after", "healing"));
         assertThat(server.log()).doesNotContain("\\tat ");
         return finding;

@@ -51,8 +51,8 @@ class TraceSystemTest {
                     .memberRemove(MemberRemoveRequest.newBuilder().setID(added).build());
             cluster.kill(leader);
             load.awaitNextAckMs();
-            cluster.launch(leader, traced.apply(leader)).awaitReady();
-            load.awaitNextAckMs();
+            int killed = leader;
+            load.slowlyDuring(() -> cluster.launch(killed, traced.apply(killed)).awaitReady());
             awaitLines(traces, LINE_COUNT_MIN);
             load.stop();
         }

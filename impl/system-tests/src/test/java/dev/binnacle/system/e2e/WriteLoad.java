@@ -15,12 +15,14 @@ import java.util.concurrent.locks.LockSupport;
 /** Clients that write each key once, and record which writes were acknowledged. */
 final class WriteLoad {
     static final String PREFIX = "load/";
+    private static final long SLOW_PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final TestCluster cluster;
     private final Map<String, Long> acknowledged = new ConcurrentHashMap<>();
     private final AtomicLong lastAckNs = new AtomicLong(System.nanoTime());
     private final List<Thread> writers = new ArrayList<>();
     private volatile boolean isStopped;
+    private volatile boolean isSlow;
 
     WriteLoad(TestCluster cluster, int writerCount) {
         this.cluster = cluster;
@@ -37,6 +39,9 @@ final class WriteLoad {
         }
         int at = number % clients.length;
         for (long sequence = 0; !isStopped; sequence++) {
+            if (isSlow) {
+                LockSupport.parkNanos(SLOW_PAUSE_NS);
+            }
             String key = PREFIX + number + "/" + sequence;
             try {
                 long revision = clients[at].put(key, key);
@@ -52,6 +57,14 @@ final class WriteLoad {
         for (EtcdClient client : clients) {
             client.close();
         }
+    }
+
+    /** Writes slowly while members start, whose JVMs need the processors. Returns when the load is full again. */
+    void slowlyDuring(Runnable start) {
+        isSlow = true;
+        start.run();
+        isSlow = false;
+        awaitAcks(20 * writers.size());
     }
 
     int acknowledgedCount() {
