@@ -28,15 +28,15 @@ final class AdminOperations {
 
     private AdminOperations() {}
 
-    /** Transfers leadership to another member. */
-    static InjectableFault<CampaignCluster> transfer() {
+    /** Transfers leadership to the first member of the target. A member that is named may lead already. */
+    static InjectableFault<CampaignCluster> transfer(TargetSelector target) {
         return new AdminOperation("transfer", context -> {
             CampaignCluster cluster = context.cluster();
             String leader = cluster.leader().orElseThrow(() -> new IOException("the cluster has no leader"));
-            return transfer(
-                    cluster,
-                    leader,
-                    new TargetSelector("follower").select(context).get(0));
+            String transferee = target.select(context).getFirst();
+            return transferee.equals(leader) && target.expression().equals(leader)
+                    ? new AdminOperation.CompletedAction(List.of(leader), leader + " leads already")
+                    : transfer(cluster, leader, transferee);
         });
     }
 

@@ -44,7 +44,7 @@ public final class FaultParser {
             slow-disk TARGET                 fail-disk TARGET               power-cut TARGET
             flip-bit [FILES] TARGET          truncate FILES TARGET          wipe data-dir|log|database TARGET
             unreadable FILES TARGET          limit-files TARGET             unmount data-dir|log|database TARGET
-            transfer                         defragment TARGET
+            transfer [TARGET]                defragment TARGET
             compact                          grow                           learner
             replace TARGET                   shrink TARGET                  shrink concurrently TARGET
             rolling-restart                  small-disk TARGET              small-heap TARGET
@@ -121,7 +121,8 @@ public final class FaultParser {
             case "unmount" -> MishapFaults.unmount(parsePart(kind, remaining), parseTarget(remaining));
             case "unreadable" -> new UnreadableFileFault(parseFileKind(remaining), parseTarget(remaining));
             case "limit-files" -> MishapFaults.limitFiles(parseTarget(remaining));
-            case "transfer" -> AdminOperations.transfer();
+            case "transfer" ->
+                AdminOperations.transfer(remaining.isEmpty() ? new TargetSelector("follower") : parseTarget(remaining));
             case "defragment" -> AdminOperations.defragment(parseTarget(remaining));
             case BackupTargetFault.NAME -> new BackupTargetFault();
             case "compact" -> AdminOperations.compact();

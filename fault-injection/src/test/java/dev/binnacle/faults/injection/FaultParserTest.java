@@ -22,7 +22,7 @@ class FaultParserTest {
                 .takeWhile(line -> !line.startsWith(FIRST_EXPLANATION))
                 .flatMap(line -> Arrays.stream(line.strip().split(" {2,}", -1)))
                 .filter(fault -> !fault.startsWith("("))
-                .map(fault -> fault.replace("+60s|-1h|x2", "-1h").replace("TARGET", "minority"))
+                .map(fault -> fault.replace("+60s|-1h|x2", "-1h").replaceAll("\\[?TARGET]?", "minority"))
                 .map(fault -> fault.replaceAll("\\[?FILES]?|data-dir\\|log\\|database", "database"));
     }
 
