@@ -92,10 +92,13 @@ load_image() { # name, program, arguments...
     rm -r "$folder"
 }
 
-# Loads the images that the kubeadm of a folder asks for, without those of add-ons.
+# Prints the images that the kubeadm of a folder asks for.
+images_of() { "$1/kubeadm" config images list --kubernetes-version "$("$1/kubeadm" version -o short)"; }
+
+# Loads those images, without the ones of add-ons.
 load_kubernetes_images() { # folder
     local image name
-    for image in $("$1/kubeadm" config images list --kubernetes-version "$("$1/kubeadm" version -o short)"); do
+    for image in $(images_of "$1"); do
         name=${image##*/} && name=${name%:*}
         case $name in
             etcd | kube-proxy | coredns) ;;
@@ -121,6 +124,7 @@ cgroupsPerQOS: false
 enforceNodeAllocatable: [none]
 protectKernelDefaults: true
 failSwapOn: false
+failCgroupV1: false
 makeIPTablesUtilChains: false
 oomScoreAdj: 0
 fileCheckFrequency: 2s
