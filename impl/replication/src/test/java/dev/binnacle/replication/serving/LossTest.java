@@ -188,13 +188,13 @@ class LossTest {
 
         refuse(SECOND, CLUSTER, PeerRpcCodec.ALREADY_RUNNING);
         refuse(SECOND, CLUSTER, RequestFailure.TIMEOUT);
-        assertThat(status).endsWith("another process runs as this member. Stop one of the two");
+        assertThat(status).endsWith("another process runs as this member. Stop this one, or correct its flags");
 
         refuse(SECOND, CLUSTER, RequestFailure.NOT_LEADER);
         assertThat(status).startsWith(NO_MAJORITY);
 
         tellMembers(SECOND, new ClusterMembers(9, Members.voters(2, 3)));
-        assertThat(status).contains(SECOND + " knows no member with the URLs", "Correct that flag");
+        assertThat(status).contains(SECOND + " knows no member with the URLs", "begun another cluster, stop it");
         assertThat(result).isNotDone();
     }
 
@@ -268,7 +268,7 @@ class LossTest {
         tellMembers(SECOND, CLUSTER);
 
         assertThat(openRequests()).map(SentRequest::method).containsOnly(PeerRpcCodec.MEMBERS.method());
-        assertThat(status).contains("the member at " + SECOND + " has other data", "restore the same backup");
+        assertThat(status).contains("the member at " + SECOND + " has other data", "drops all later writes");
     }
 
     @Test
