@@ -13,6 +13,7 @@ import dev.binnacle.etcd.fixture.SteppedCall;
 import dev.binnacle.etcd.fixture.SteppedServer;
 import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.grpc.OpenCalls;
+import dev.binnacle.etcd.grpc.UsualCall;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.etcd.token.TokenProvider;
@@ -34,7 +35,6 @@ import java.util.stream.Stream;
  */
 final class ServicesRun {
     private static final long HEAP_BYTES = 16 << 20;
-    private static final int HEADER_BYTES = 250;
     private static final int STREAM_COUNT_MAX = 550;
     private static final byte[] NO_VALUE = {};
 
@@ -63,7 +63,7 @@ final class ServicesRun {
         /** Returns what the connection does when the call ends. */
         Runnable admit(MethodDescriptor<?, ?> method) {
             server.connection = connection;
-            Runnable release = calls.tryOpen("/" + method.getFullMethodName(), HEADER_BYTES);
+            Runnable release = calls.tryOpen("/" + method.getFullMethodName(), UsualCall.SIZE_BYTES);
             refusedCount += release == null ? 1 : 0;
             return release == null ? () -> {} : release;
         }
