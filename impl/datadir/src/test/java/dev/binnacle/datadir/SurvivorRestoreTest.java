@@ -70,8 +70,8 @@ class SurvivorRestoreTest {
         assertThat(opener.open()).isEmpty();
         opener.reserveId(List.of());
         assertThat(data.obstacle()).isEmpty();
-        data.restore(
-                state.members(), Objects.requireNonNull(opener.read().record()).restored());
+        var record = Objects.requireNonNull(opener.read().record());
+        data.restore(state.members(), record.restored().restoredAt(data.rescuedAtMs()));
         data.resumeRescue();
 
         MemberStorage<DurableBackend> restored = opener.create(state);
@@ -81,6 +81,9 @@ class SurvivorRestoreTest {
                 .result();
         restored.close();
         assertThat(((Result.Range) found).count()).isEqualTo(1);
+        assertThat(restored.dataDir().restoredAtMs())
+                .as("the date before the first run")
+                .isEqualTo(data.rescuedAtMs());
         assertThat(data.rescue()
                         .orElseThrow()
                         .isOutdated(restored.dataDir().restoredAtMs(), restored.term(), new SystemClock().wallTimeMs()))
