@@ -17,7 +17,7 @@ case_endpoints() {
     for url in {$client,$metrics}/{health{,?serializable=true},{livez,readyz}{,?verbose,/serializable_read},unknown} \
         $client/{readyz/{data_corruption,linearizable_read,non_learner},'readyz?verbose&exclude=non_learner',version,v2/keys} \
         $peer/{version,members,downgrade/enabled,unknown}; do
-        response_of "$url"
+        response_of "$url" | sed -E 's/("etcdserver":"[0-9]+\.[0-9]+)\.[0-9]+/\1/' # etcd may have a later patch
     done
     for url in {$client,$metrics}/metrics $client/debug/{vars,pprof/{,heap,goroutine,cmdline}} $peer/raft/probing; do status_of "$url"; done
     for url in $client/{health,livez,version}; do response_of "$url" -X POST; done
