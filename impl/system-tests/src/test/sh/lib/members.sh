@@ -45,14 +45,16 @@ go_module() { # path@version
     (cd "$work" && go mod download "$1" && go list -m -f '{{.Dir}}' "$1")
 }
 
+# The seconds count the pauses between the attempts. If the attempts are slow too, the wait ends after four times as long.
 await() { # what, seconds, command...
-    local what=$1 seconds=$2
+    local what=$1 seconds=$2 began=$SECONDS
     shift 2
     for _ in $(seq 1 $((seconds * 5))); do
         if "$@" >/dev/null 2>&1; then return 0; fi
+        [ $((SECONDS - began)) -lt $((seconds * 4)) ] || break
         sleep 0.2
     done
-    fail "waited $seconds s for $what"
+    fail "waited $((SECONDS - began)) s for $what"
 }
 
 is_ready() { # client port
