@@ -388,7 +388,9 @@ public final class Member<D extends DurableState> {
         steps.soon(() -> {
             Findings now = opener.look();
             boolean mayBeBack = loss != null && loss.isOfFiles();
-            boolean isDue = loss != null && clock.nowNs() - reopenNs >= 0;
+            // Opening the files ends the survey. A generation that the leader is about to grant would be lost.
+            boolean isAwaited = survey != null && survey.awaitsGeneration(reopenNs);
+            boolean isDue = loss != null && clock.nowNs() - reopenNs >= 0 && !isAwaited;
             boolean isUsable = loss == null ? now.action(false) != Action.TRY_AGAIN : now.canStart();
             if (isUsable && (now.id() != formerId || (mayBeBack && (isDue || !now.equals(before))))) {
                 LOG.info("the files of this member may be usable again, so it opens them");

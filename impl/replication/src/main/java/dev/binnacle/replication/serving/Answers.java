@@ -6,6 +6,7 @@ import dev.binnacle.replication.serving.Signs.Finding;
 import java.net.URI;
 import java.time.Duration;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,8 @@ final class Answers {
     /** The last reply from each URL before this round began. */
     final Map<URI, Answer> earlier = new TreeMap<>();
 
-    /** Those with an open request for a new generation. */
-    final Set<URI> deciding = new HashSet<>();
+    /** Those with an open request for a new generation, and when it was sent. */
+    final Map<URI, Long> deciding = new HashMap<>();
 
     boolean isRunningElsewhere;
 
@@ -69,7 +70,7 @@ final class Answers {
     }
 
     boolean areSilent(List<URI> some) {
-        return some.stream().allMatch(url -> failures.containsKey(url) && !deciding.contains(url));
+        return some.stream().allMatch(url -> failures.containsKey(url) && !deciding.containsKey(url));
     }
 
     String describeFailures() {

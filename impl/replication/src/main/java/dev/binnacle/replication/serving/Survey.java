@@ -158,8 +158,9 @@ public final class Survey {
         // The leader needs a read and a write. With a shorter wait, each attempt would use up a generation.
         Duration timeout =
                 Duration.ofMillis(2 * situation.get().own().config.timing().requestTimeoutMs());
+        long nowNs = situation.get().own().clock.nowNs();
         for (Answer cluster : healing.signs.clusters) {
-            if (cluster.obstacleToHealing().isEmpty() && answers.deciding.add(cluster.url)) {
+            if (cluster.obstacleToHealing().isEmpty() && answers.deciding.putIfAbsent(cluster.url, nowNs) == null) {
                 var body = new PeerRpcCodec.IdAndFlag(cluster.identity().memberId(), isKnown);
                 var sent = request(cluster.url, PeerRpcCodec.REPLACE_DATA_DIR, body, timeout);
                 PeerRpcCodec.REPLACE_DATA_DIR.complete(sent, (reply, failure) -> {
@@ -172,6 +173,11 @@ public final class Survey {
                 });
             }
         }
+    }
+
+    /** Whether a request for a generation is still open that was sent before this time. */
+    public boolean awaitsGeneration(long sentBeforeNs) {
+        return answers.deciding.values().stream().anyMatch(sentNs -> sentNs - sentBeforeNs < 0);
     }
 
     /** Completes on the worker. */

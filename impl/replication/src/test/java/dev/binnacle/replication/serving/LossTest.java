@@ -183,6 +183,21 @@ class LossTest {
     }
 
     @Test
+    void only_a_request_for_a_generation_that_was_open_by_then_delays_a_reopening() {
+        run(SECOND);
+        long beforeRequestNs = clock.nowNs();
+        tellMembers(SECOND, CLUSTER);
+        long afterRequestNs = clock.nowNs();
+
+        assertThat(survey().awaitsGeneration(beforeRequestNs)).isFalse();
+        assertThat(survey().awaitsGeneration(afterRequestNs)).isTrue();
+
+        refuse(SECOND, CLUSTER, RequestFailure.NOT_LEADER);
+        tellMembers(SECOND, CLUSTER);
+        assertThat(survey().awaitsGeneration(afterRequestNs)).isFalse();
+    }
+
+    @Test
     void the_explanation_names_the_latest_obstacle() {
         run(SECOND);
 
