@@ -203,13 +203,13 @@ class LossTest {
 
         refuse(SECOND, CLUSTER, PeerRpcCodec.ALREADY_RUNNING);
         refuse(SECOND, CLUSTER, RequestFailure.TIMEOUT);
-        assertThat(status).endsWith("another process runs as this member. Stop this one, or correct its flags");
+        assertThat(status).endsWith("another process runs as this member. Stop the one without working data");
 
         refuse(SECOND, CLUSTER, RequestFailure.NOT_LEADER);
         assertThat(status).startsWith(NO_MAJORITY);
 
         tellMembers(SECOND, new ClusterMembers(9, Members.voters(2, 3)));
-        assertThat(status).contains(SECOND + " knows no member with the URLs", "begun another cluster, stop it");
+        assertThat(status).contains(SECOND + " knows no member with the URLs", "and start it again");
         assertThat(result).isNotDone();
     }
 
