@@ -52,6 +52,12 @@ class CrashSystemTest {
     @Test
     @Tag("processes")
     void a_writer_killed_many_times_leaves_whole_entries_and_every_durable_one() throws IOException {
+        killWriter(25);
+    }
+
+    @Test
+    @Tag("exhaustive")
+    void a_writer_killed_a_hundred_times_leaves_whole_entries_and_every_durable_one() throws IOException {
         killWriter(100);
     }
 
