@@ -198,11 +198,12 @@ final class StoryProcedures {
         cluster.removed.clear();
         // Whichever cluster serves has the keys of the backup, unless empty members found one of their own.
         // They may have done so after the last restore, if a fault has kept one of them from healing before.
+        // With the state auto, that needs an operator who has emptied the last copy of the data.
         long emptyCount = cluster.machines.stream()
                 .filter(machine -> !machine.hasWholeData()
                         || (mayFoundAnew && Collections.disjoint(machine.keys(), backup.keys())))
                 .count();
-        mayFoundAnew = 2 * emptyCount > choices.length() && !cluster.machine(1).isAuto();
+        mayFoundAnew = cluster.machine(1).isAuto() ? emptyCount == choices.length() : 2 * emptyCount > choices.length();
         Set<String> kept = new TreeSet<>(mayFoundAnew ? List.of() : backup.keys());
         kept.addAll(keysOfAtLeast(choices.length() / 2 + 1));
         judge.onRestore(kept);

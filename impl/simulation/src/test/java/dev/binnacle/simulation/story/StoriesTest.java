@@ -153,6 +153,13 @@ class StoriesTest {
     }
 
     @Test
+    void members_with_the_state_auto_may_begin_anew_once_the_operator_has_emptied_the_last_copy() {
+        SimulationResult result = Simulation.run(1799484000003731L);
+
+        assertThat(result.isOk()).as(result::summary).isTrue();
+    }
+
+    @Test
     void a_rescue_of_a_serving_cluster_keeps_the_writes_that_are_newer_than_its_order() {
         assertThat(play("found 3 auto; write; rescue 1; restart 1; restart 2; restart 3; serve 123"))
                 .isEqualTo(Ending.ALL_SERVE);
