@@ -2,6 +2,7 @@ package dev.binnacle.simulation.machine;
 
 import static dev.binnacle.simulation.machine.EventQueue.NS_PER_MS;
 
+import dev.binnacle.simulation.promise.PhysicalConditions;
 import dev.binnacle.simulation.scenario.SimulationRandom;
 
 /**
@@ -21,12 +22,17 @@ public final class MachineSpeed {
 
     private static final int COLLECTION_MS_MAX = 25;
 
+    /** For this long, the threads get a turn in between. */
+    private static final long TURN_NS = NS_PER_MS;
+
     private final EventQueue events;
     private final SimulationRandom random;
     private long syncMs;
     private int cpuPercent = UNLIMITED_CPU;
     private long period;
     private long usedNs; // since the start of that period
+    private long heldSinceNs; // without a break of at least a turn
+    private long heldUntilNs;
 
     MachineSpeed(EventQueue events, SimulationRandom random) {
         this.events = events;
@@ -50,6 +56,7 @@ public final class MachineSpeed {
         cpuPercent = (int) Math.max(1, Math.min(percent, UNLIMITED_CPU));
         period = events.nowNs() / PERIOD_NS;
         usedNs = 0;
+        heldUntilNs = 0;
     }
 
     void restore() {
@@ -80,13 +87,25 @@ public final class MachineSpeed {
 
     private void use(long durationNs) {
         long periodNow = events.nowNs() / PERIOD_NS;
+        heldSinceNs = events.nowNs() < heldUntilNs + TURN_NS ? heldSinceNs : events.nowNs();
         usedNs = Math.max(0, usedNs - (periodNow - period) * shareNs()) + durationNs;
         period = periodNow;
+        heldUntilNs = usedNs < shareNs() ? heldUntilNs : (period + usedNs / shareNs()) * PERIOD_NS;
     }
 
-    /** How long no thread may run; not positive if one may run now. */
+    /**
+     * How long no thread may run; not positive if one may run now. A real kernel interrupts a long task, and shares
+     * each period among the threads. Here one task takes whole periods, so all threads get short turns in between.
+     */
     long throttledNs() {
-        return (period + usedNs / shareNs()) * PERIOD_NS - events.nowNs();
+        long untilPaidNs = heldUntilNs - events.nowNs();
+        if (untilPaidNs <= 0) {
+            return untilPaidNs;
+        }
+        long intervalNs = PhysicalConditions.throttledMsMax(cpuPercent) * NS_PER_MS;
+        long heldNs = events.nowNs() - heldSinceNs;
+        boolean hasTurn = heldNs >= intervalNs && heldNs % intervalNs < TURN_NS;
+        return hasTurn ? 0 : Math.min(untilPaidNs, intervalNs - heldNs % intervalNs);
     }
 
     private long shareNs() {

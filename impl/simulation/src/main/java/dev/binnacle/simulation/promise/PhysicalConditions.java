@@ -39,7 +39,12 @@ public record PhysicalConditions(long syncMs, long roundTripMs, long kbits, int 
                 + (double) sizeBytes / MEBIBYTE * (8 * delayMs() + syncMs);
     }
 
+    /** How long a member with this share of a core may be held up at a time. */
+    public static long throttledMsMax(int cpuPercent) {
+        return cpuPercent < FAST.cpuPercent ? THROTTLED_MS_TIMES_PERCENT / cpuPercent : 0;
+    }
+
     long delayMs() {
-        return roundTripMs + (cpuPercent < FAST.cpuPercent ? THROTTLED_MS_TIMES_PERCENT / cpuPercent : 0);
+        return roundTripMs + throttledMsMax(cpuPercent);
     }
 }
