@@ -103,4 +103,11 @@ class SimulationTest {
 
         assertThat(result.isOk()).as(result::summary).isTrue();
     }
+
+    @Test
+    void a_stale_read_may_show_the_empty_store_of_an_aged_cluster() {
+        SimulationResult result = Simulation.run(1799484000008748L);
+
+        assertThat(result.isOk()).as(result::summary).isTrue();
+    }
 }

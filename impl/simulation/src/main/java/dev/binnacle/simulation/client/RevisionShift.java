@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * clients of the simulation filter no range by revisions, so these filters stay as they are.
  */
 record RevisionShift(long offset) {
-    /** 0 stands for no revision. */
+    /** 0 stands for no revision, and 1 for the empty store, which an emptied member may show to a stale read. */
     private long of(long revision) {
-        return revision <= 0 ? revision : revision - offset;
+        return revision <= 1 ? revision : revision - offset;
     }
 
     EtcdRequest of(EtcdRequest request) {
