@@ -68,8 +68,11 @@ enum Cause {
             Verb.EMPTY,
             Verb.RESTORE,
             Verb.RESCUE),
-    /** It names a remedy only if a peer has asked it for data, so another member must name one. */
-    NO_LEADER("it has no leader", "^$|^it has no leader", Verb.FOUND);
+    /**
+     * It names a remedy only if a peer has asked it for data, so another member must name one. A member may also lose
+     * its leader in the middle of a healing.
+     */
+    NO_LEADER("it has no leader", "^$|^it has no leader|receives it again from the leader$", Verb.FOUND);
 
     private final String clause;
     private final Pattern words;

@@ -160,6 +160,13 @@ class StoriesTest {
     }
 
     @Test
+    void a_healing_waits_if_the_operator_takes_its_majority_away_and_ends_after_the_remedy_of_the_others() {
+        SimulationResult result = Simulation.run(1799484000009115L);
+
+        assertThat(result.isOk()).as(result::summary).isTrue();
+    }
+
+    @Test
     void a_rescue_of_a_serving_cluster_keeps_the_writes_that_are_newer_than_its_order() {
         assertThat(play("found 3 auto; write; rescue 1; restart 1; restart 2; restart 3; serve 123"))
                 .isEqualTo(Ending.ALL_SERVE);
