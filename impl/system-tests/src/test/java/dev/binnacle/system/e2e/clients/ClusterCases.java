@@ -21,7 +21,7 @@ final class ClusterCases {
                 .beginWatch("strict", trial.write("strict", 1), true)
                 .established();
         var witness = Trial.witness(trial.plainClient(0).withHeader("hasleader", "true"), "strict");
-        trial.members.signal("STOP", 1, 2);
+        isolateFirst(trial);
         witness.requireEnd(Refusal.NO_LEADER, "no leader");
         strict.expectError("no leader");
         trial.expectNoSpinning();
@@ -32,7 +32,7 @@ final class ClusterCases {
     static void timeout(Trial trial) throws Exception {
         Programs programs = trial.programs();
         var held = programs.hold("app");
-        trial.members.signal("STOP", 1, 2);
+        isolateFirst(trial);
         var puts = programs.put("k");
         trial.expectNoSpinning();
         // This put begins a second after theirs, so theirs have timed out when it has.
@@ -40,6 +40,12 @@ final class ClusterCases {
         resume(trial.members);
         puts.expect(ERROR, GOES_ON);
         held.expect(GOES_ON);
+    }
+
+    /** Pauses the two other members. They resume even if the case fails, so that its clean-up does not wait for them. */
+    private static void isolateFirst(Trial trial) throws Exception {
+        trial.atEnd(() -> trial.members.signal("CONT", 1, 2));
+        trial.members.signal("STOP", 1, 2);
     }
 
     private static void resume(Members members) throws Exception {
@@ -87,17 +93,18 @@ final class ClusterCases {
         held.expect(GOES_ON);
     }
 
-    /** The leader fails during logins. Go's client logs in for its new watch stream. */
+    /**
+     * The majority fails during logins. If only the leader failed, a login could wait for the next one, and succeed.
+     * Go's client logs in for its new watch stream.
+     */
     static void tryAgain(Trial trial) throws Exception {
-        int leader = trial.members.leader();
-        int follower = trial.members.after(leader);
         trial.enableAuthentication("ann");
-        Programs ann = trial.programs(follower, "ann");
+        Programs ann = trial.programs(0, "ann");
         ann.get("ann/k").expect(GOES_ON);
         long revision = trial.write("ann/k", 1);
         var login = new Request<>(AuthGrpc.getAuthenticateMethod(), PlainClient.credentialsOf("ann"));
-        PlainClient plain = trial.plainClient(follower).logIn("ann");
-        trial.members.signal("STOP", leader);
+        PlainClient plain = trial.plainClient(0).logIn("ann");
+        isolateFirst(trial);
         var witness = plain.start(login);
         var watches = ann.beginWatch("ann/k", revision, false);
         var logins = ann.call(login);
