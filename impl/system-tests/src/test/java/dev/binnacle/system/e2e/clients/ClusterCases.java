@@ -42,7 +42,7 @@ final class ClusterCases {
         held.expect(GOES_ON);
     }
 
-    /** Pauses the two other members. They resume even if the case fails, so that its clean-up does not wait for them. */
+    /** Pauses the two other members. They also resume after a failure, so that the clean-up need not wait. */
     private static void isolateFirst(Trial trial) throws Exception {
         trial.atEnd(() -> trial.members.signal("CONT", 1, 2));
         trial.members.signal("STOP", 1, 2);
