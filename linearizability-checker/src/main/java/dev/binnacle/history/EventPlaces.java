@@ -32,7 +32,8 @@ final class EventPlaces {
     }
 
     void addFailed(FailedCall call) {
-        if (failed.size() < FAILED_COUNT_MAX) {
+        // The verdict of total-queue depends on each failed enqueue.
+        if (failed.size() < FAILED_COUNT_MAX || call.shape().function().equals("enqueue")) {
             failed.add(call);
         }
     }

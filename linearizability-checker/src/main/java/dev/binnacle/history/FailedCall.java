@@ -1,7 +1,7 @@
 package dev.binnacle.history;
 
 /**
- * A call that is reported as failed. No verdict depends on it, but an explanation names it if its value was seen.
+ * A call that is reported as failed. It is no operation, but an explanation names it if its value was seen.
  *
  * @param client as {@link History#client} numbers it
  * @param line of the call; 0 if it is not known

@@ -1,6 +1,7 @@
 package dev.binnacle.history;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * The origin of a history and what its format implies.
@@ -33,13 +34,24 @@ public record HistorySource(
      *     change the verdict
      * @param showsSetUpWrite whether an operation reads what the file's set-up has written, which the history has as
      *     its initial state
+     * @param facts what the test knows beside its calls and a model needs, such as the number of nodes to drain
      */
-    public record Notes(String consistency, List<Fault> faults, List<String> doubts, boolean showsSetUpWrite) {
+    public record Notes(
+            String consistency,
+            List<Fault> faults,
+            List<String> doubts,
+            boolean showsSetUpWrite,
+            Map<String, Object> facts) {
         public static final Notes NONE = new Notes("", List.of(), List.of());
 
         public Notes {
             faults = List.copyOf(faults);
             doubts = List.copyOf(doubts);
+            facts = Map.copyOf(facts);
+        }
+
+        public Notes(String consistency, List<Fault> faults, List<String> doubts, boolean showsSetUpWrite) {
+            this(consistency, faults, doubts, showsSetUpWrite, Map.of());
         }
 
         public Notes(String consistency, List<Fault> faults, List<String> doubts) {

@@ -25,7 +25,8 @@ import java.util.Set;
  * <p>Outcomes: {@code ok}; {@code refused}, if the condition of the operation did not hold; {@code fail}, if the
  * operation certainly did not happen; {@code info}, if its outcome is unknown. Times are nanoseconds of one clock.
  * {@code "final":true} marks a read that follows the time to converge. A line {@code
- * {"fault":"kill n1","start":10,"end":25}} is for the page.
+ * {"fault":"kill n1","start":10,"end":25}} is for the page. {@code {"undecided":"reason"}} keeps the history from
+ * passing, and {@code {"facts":{"nodes":3}}} adds to {@link HistorySource.Notes#facts}.
  */
 final class JsonLinesFormat {
     static final int VERSION = 1;
@@ -40,6 +41,8 @@ final class JsonLinesFormat {
 
     private final SkippedInput skipped = new SkippedInput();
     private final List<HistorySource.Fault> faults = new ArrayList<>();
+    private final List<String> doubts = new ArrayList<>();
+    private final Map<String, Object> facts = new HashMap<>();
     private final FunctionRenames renames;
     private boolean hasIntervals;
 
@@ -90,8 +93,9 @@ final class JsonLinesFormat {
             throw new MalformedHistoryException(file, 0, "the file has a header, but no operation");
         }
         String consistency = isRecord || field(first, "consistency") == Nil.NIL ? "" : text(first, "consistency");
+        doubts.addAll(skipped.doubts());
         return builder.build(source.withOmissions(skipped.describe())
-                .withNotes(new HistorySource.Notes(consistency, faults, skipped.doubts())));
+                .withNotes(new HistorySource.Notes(consistency, faults, doubts, false, facts)));
     }
 
     private static HistorySource header(Path file, Map<?, ?> header) throws IOException {
@@ -112,12 +116,8 @@ final class JsonLinesFormat {
             if (record.containsKey("client") || record.containsKey("f") || record.containsKey("outcome")) {
                 throw new IOException("the operation has no \"client\"");
             }
-            if (record.get("fault") instanceof String text
-                    && record.get("start") instanceof Long startNs
-                    && record.get("end") instanceof Long endNs) {
-                faults.add(new HistorySource.Fault(text, startNs, Math.max(startNs, endNs)));
-            }
-            return; // any other line is a note
+            readNote(record);
+            return;
         }
         Undecodable.refuse(record, line);
         int client = builder.client(name);
@@ -134,6 +134,19 @@ final class JsonLinesFormat {
         int operation = isInterval ? readInterval(client, record, line) : readEvent(client, record, line);
         if (Boolean.TRUE.equals(record.get("final"))) {
             builder.markFinal(operation);
+        }
+    }
+
+    /** Any other note is skipped. */
+    private void readNote(Map<?, ?> note) {
+        if (note.get("fault") instanceof String text
+                && note.get("start") instanceof Long startNs
+                && note.get("end") instanceof Long endNs) {
+            faults.add(new HistorySource.Fault(text, startNs, Math.max(startNs, endNs)));
+        } else if (note.get("undecided") instanceof String reason) {
+            doubts.add(reason);
+        } else if (note.get("facts") instanceof Map<?, ?> more) {
+            more.forEach((name, value) -> facts.put(name.toString(), value));
         }
     }
 

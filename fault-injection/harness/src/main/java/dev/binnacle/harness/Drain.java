@@ -1,6 +1,6 @@
 package dev.binnacle.harness;
 
-import dev.binnacle.harness.broker.Calls;
+import dev.binnacle.checker.broker.Brokers;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -58,7 +58,7 @@ final class Drain {
             if (yielded != Yield.NOTHING) {
                 emptySinceNs = System.nanoTime();
             } else if (pollNs - emptySinceNs >= wait.get().toNanos()) {
-                op.write(Calls.DRAINED, "empty for " + (pollNs - emptySinceNs) / 1_000_000 + " ms", _ -> {});
+                op.write(Brokers.DRAINED, "empty for " + (pollNs - emptySinceNs) / 1_000_000 + " ms", _ -> {});
                 return;
             }
             if (yielded != Yield.AWAITED) {

@@ -132,10 +132,8 @@ final class Evidence {
     }
 
     private Report checkFile() throws IOException, MalformedHistoryException {
+        HistoryFile.conclude(historyPath(), plan, problems);
         History read = HistoryReader.read(historyPath());
-        if (plan.workload != null) {
-            return plan.driver().judge(read);
-        }
         CheckOptions options =
                 CheckOptions.defaults().withTimeLimit(plan.checkTimeout).withConsistency(plan.consistency);
         return plan.specification == null

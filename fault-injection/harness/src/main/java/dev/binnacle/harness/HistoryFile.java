@@ -61,6 +61,9 @@ final class HistoryFile implements AutoCloseable {
         if (plan.initial != null) {
             header.put("initial", plan.initial);
         }
+        if (plan.workload != null) {
+            header.putAll(new TreeMap<>(plan.driver().header()));
+        }
         String line = JsonValues.of(header);
         // Unlike a channel, this stream stays open when a client's thread is interrupted.
         this.out = new BufferedWriter(new FileWriter(file.toFile(), StandardCharsets.UTF_8), 1 << 16);
@@ -100,6 +103,19 @@ final class HistoryFile implements AutoCloseable {
 
     synchronized void addFault(String label, long startNs, long endNs) {
         write("{\"fault\":" + JsonValues.of(label) + ",\"start\":" + startNs + ",\"end\":" + endNs + "}");
+    }
+
+    /** Adds to a closed file what the checker cannot see in the calls, so that it gives the file the test's verdict. */
+    static void conclude(Path file, Plan<?> plan, List<String> problems) throws IOException {
+        try (Writer end = new FileWriter(file.toFile(), StandardCharsets.UTF_8, true)) {
+            if (plan.workload != null) {
+                end.write(JsonValues.of(
+                                Map.of("facts", new TreeMap<>(plan.driver().facts()))) + "\n");
+            }
+            for (String problem : problems) {
+                end.write(JsonValues.of(Map.of("undecided", problem)) + "\n");
+            }
+        }
     }
 
     private void write(String line) {

@@ -1,10 +1,7 @@
 package dev.binnacle.harness;
 
-import dev.binnacle.checker.report.Report;
-import dev.binnacle.harness.broker.Calls;
-import dev.binnacle.harness.broker.LogJudge;
-import dev.binnacle.harness.broker.Promise;
-import dev.binnacle.history.History;
+import dev.binnacle.checker.broker.Brokers;
+import dev.binnacle.checker.broker.Promise;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -41,7 +38,7 @@ final class LogDriver<C> implements Workload.Driver<C> {
     @Override
     public void produce(C client, Recorder op) throws Exception {
         String message = Long.toString(op.unique());
-        long offset = op.call(Calls.SEND, message, _ -> Math.max(NO_OFFSET, append.append(client, message)));
+        long offset = op.call(Brokers.SEND, message, _ -> Math.max(NO_OFFSET, append.append(client, message)));
         Map.Entry<Long, String> entry = Map.entry(offset, message);
         known.add(entry);
         lastSent = entry;
@@ -65,7 +62,7 @@ final class LogDriver<C> implements Workload.Driver<C> {
 
     private List<Map.Entry<Long, String>> fetch(C client, Recorder op, long from) throws Exception {
         List<List<Object>> pairs = op.call(
-                Calls.FETCH,
+                Brokers.FETCH,
                 from,
                 _ -> fetch.fetch(client, from).stream()
                         .map(entry -> List.<Object>of(entry.getKey(), String.valueOf(entry.getValue())))
@@ -80,8 +77,13 @@ final class LogDriver<C> implements Workload.Driver<C> {
     }
 
     @Override
-    public Report judge(History history) {
-        return LogJudge.judge(history, promise, plan.nodes.count());
+    public Map<String, Object> header() {
+        return Map.of("model", Brokers.LOG, "consistency", promise.name());
+    }
+
+    @Override
+    public Map<String, Object> facts() {
+        return Map.of(Brokers.NODES, plan.nodes.count());
     }
 
     /** How far the drain of one node has come. */

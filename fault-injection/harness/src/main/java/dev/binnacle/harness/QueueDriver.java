@@ -1,12 +1,10 @@
 package dev.binnacle.harness;
 
-import dev.binnacle.checker.report.Report;
-import dev.binnacle.harness.broker.Calls;
-import dev.binnacle.harness.broker.Promise;
-import dev.binnacle.harness.broker.QueueJudge;
-import dev.binnacle.history.History;
+import dev.binnacle.checker.broker.Brokers;
+import dev.binnacle.checker.broker.Promise;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -56,7 +54,7 @@ final class QueueDriver<C> implements Workload.Driver<C> {
     public void produce(C client, Recorder op) throws Exception {
         for (int left = hasBacklog() ? 1 : 2; left > 0; left--) {
             String message = Long.toString(op.unique());
-            op.write(Calls.SEND, message, _ -> send.send(client, message));
+            op.write(Brokers.SEND, message, _ -> send.send(client, message));
             noteSent(message);
         }
     }
@@ -93,7 +91,7 @@ final class QueueDriver<C> implements Workload.Driver<C> {
         AtomicReference<@Nullable Message> received = new AtomicReference<>();
         futileReceives.watch(
                 op,
-                () -> op.read(Calls.RECEIVE, () -> {
+                () -> op.read(Brokers.RECEIVE, () -> {
                     Message message = receive.receive(client);
                     received.set(message);
                     return Optional.ofNullable(message).map(each -> String.valueOf(each.text()));
@@ -107,7 +105,7 @@ final class QueueDriver<C> implements Workload.Driver<C> {
         boolean wasAwaited = noteConsumed(text);
         try {
             if (hasAcks) {
-                op.write(Calls.ACK, text, _ -> message.acknowledgement().send());
+                op.write(Brokers.ACK, text, _ -> message.acknowledgement().send());
             }
         } catch (Exception e) {
             if (op.hadNoEffect(e)) {
@@ -155,7 +153,18 @@ final class QueueDriver<C> implements Workload.Driver<C> {
     }
 
     @Override
-    public Report judge(History history) {
-        return QueueJudge.judge(history, promise, hasAcks, plan.nodes.count(), futileReceives.count());
+    public Map<String, Object> header() {
+        return Map.of("model", Brokers.QUEUE, "consistency", promise.name());
+    }
+
+    @Override
+    public Map<String, Object> facts() {
+        return Map.of(
+                Brokers.ACKS,
+                hasAcks,
+                Brokers.NODES,
+                plan.nodes.count(),
+                Brokers.FUTILE_RECEIVES,
+                futileReceives.count());
     }
 }

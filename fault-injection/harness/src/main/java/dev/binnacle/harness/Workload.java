@@ -1,10 +1,8 @@
 package dev.binnacle.harness;
 
-import dev.binnacle.checker.report.Report;
+import dev.binnacle.checker.broker.Promise;
 import dev.binnacle.harness.broker.Delivery;
 import dev.binnacle.harness.broker.Ordering;
-import dev.binnacle.harness.broker.Promise;
-import dev.binnacle.history.History;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -68,7 +66,11 @@ public final class Workload<C> {
 
         void drain(C client, Recorder op) throws Exception;
 
-        Report judge(History history);
+        /** The model and the promise, for the first line of the history. */
+        Map<String, Object> header();
+
+        /** What the checker needs beside the calls, as far as it is known now. */
+        Map<String, Object> facts();
     }
 
     private final Function<Plan<C>, Driver<C>> driverOfPlan;
@@ -83,7 +85,7 @@ public final class Workload<C> {
      */
     public static <C> Workload<C> queue(
             Delivery delivery, Ordering ordering, Send<C> send, Receive<C, Message> receive) {
-        Promise promise = new Promise(delivery, ordering);
+        Promise promise = promise(delivery, ordering);
         return new Workload<>(plan -> new QueueDriver<>(plan, promise, true, send, receive));
     }
 
@@ -93,7 +95,7 @@ public final class Workload<C> {
      */
     public static <C> Workload<C> queueWithoutAcks(
             Delivery delivery, Ordering ordering, Send<C> send, Receive<C, String> receive) {
-        Promise promise = new Promise(delivery, ordering);
+        Promise promise = promise(delivery, ordering);
         Receive<C, Message> take = client -> {
             String text = receive.receive(client);
             return text == null ? null : new Message(text, () -> {});
@@ -103,8 +105,12 @@ public final class Workload<C> {
 
     /** A log that keeps all messages, each at an offset. Offsets are not negative, and they may have gaps. */
     public static <C> Workload<C> log(Delivery delivery, Ordering ordering, Append<C> append, Fetch<C> fetch) {
-        Promise promise = new Promise(delivery, ordering);
+        Promise promise = promise(delivery, ordering);
         return new Workload<>(plan -> new LogDriver<>(plan, promise, append, fetch));
+    }
+
+    private static Promise promise(Delivery delivery, Ordering ordering) {
+        return new Promise(Promise.Delivery.valueOf(delivery.name()), Promise.Ordering.valueOf(ordering.name()));
     }
 
     Driver<C> newDriver(Plan<C> plan) {

@@ -9,9 +9,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.checker.Checker;
+import dev.binnacle.checker.report.Report;
 import dev.binnacle.seeds.Seeds;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -115,6 +119,34 @@ class WorkloadTest {
         assertThat(result.text()).startsWith("VALID").contains("exactly-once in total order", "Messages: ");
         assertThat(result.page()).content().contains("drained");
         assertThat(queue).isEmpty();
+    }
+
+    @Test
+    void the_checker_gives_the_file_of_a_run_the_verdict_of_the_test() throws Exception {
+        Result result = test(Workload.queue(AT_LEAST_ONCE, TOTAL, Session::send, Session::receive))
+                .run();
+
+        Report report = Checker.report(result.history());
+
+        assertThat(report.headline()).startsWith("VALID").contains("broker-queue, at-least-once in total order");
+        assertThat(result.text()).contains(report.sentences());
+    }
+
+    @Test
+    void the_file_of_a_run_that_does_not_pass_says_why() throws Exception {
+        FaultTest<Session> test = test(Workload.log(EXACTLY_ONCE, TOTAL, this::append, this::fetch))
+                .faults(Fault.action("break", "n1", _ -> {
+                            throw new IllegalStateException("no such switch");
+                        })
+                        .at(Duration.ZERO));
+
+        assertThatThrownBy(test::run).hasMessageStartingWith("UNDECIDED");
+
+        try (Stream<Path> folders = Files.list(output)) {
+            assertThat(Checker.report(folders.findFirst().orElseThrow().resolve("history.jsonl"))
+                            .text())
+                    .startsWith("UNDECIDED");
+        }
     }
 
     @Test
@@ -213,7 +245,7 @@ class WorkloadTest {
                 .clients(1)
                 .noEffect(IllegalStateException.class::isInstance);
 
-        assertThatThrownBy(test::run).hasMessageContainingAll("Invented: 1 message", "that noEffect names");
+        assertThatThrownBy(test::run).hasMessageContainingAll("Invented: 1 message", "without effect");
     }
 
     @Test

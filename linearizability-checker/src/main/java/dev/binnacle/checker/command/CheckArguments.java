@@ -32,6 +32,8 @@ final class CheckArguments {
               --consistency MODEL  for transactions: such as snapshot-isolation or serializable (default:
                                    strict-serializable); all anomalies are reported
                                    for registers: sequential or causal (default: linearizable)
+                                   for queues and logs: at-least-once, at-most-once or exactly-once, and an order
+                                   if one is promised, as in at-least-once,per-sender or exactly-once,total
                                    for a class: sequential (default: linearizable)
               --rename OLD=NEW     give a function the name that the model has for it, such as fetch=read,store=write
               --count-nil-reads    in Jepsen's formats: a read of nil differs from the --initial value (default
@@ -55,6 +57,7 @@ final class CheckArguments {
               binnacle check history.edn                              Jepsen's history, model inferred
               binnacle check store/latest --report page.html          Jepsen's latest run, with the report as a page
               binnacle check --consistency snapshot-isolation append.edn
+              binnacle check --model total-queue store/latest         did every confirmed message come out?
               binnacle check --model mutex lock.jsonl --time-limit 5m
               binnacle check results/* --junit verdicts.xml --github  in continuous integration
               binnacle check /tmp/TestRobustness/1734/                directory of etcd's robustness tests

@@ -3,6 +3,8 @@ package dev.binnacle.checker.command;
 import dev.binnacle.checker.CheckOptions;
 import dev.binnacle.checker.Checker;
 import dev.binnacle.checker.Verdict;
+import dev.binnacle.checker.broker.Brokers;
+import dev.binnacle.checker.broker.Promise;
 import dev.binnacle.checker.cycles.ConsistencyModel;
 import dev.binnacle.checker.etcd.HistoryFiles;
 import dev.binnacle.checker.model.Specifications;
@@ -95,6 +97,7 @@ final class CheckCommand {
         Specifications.all(Nil.NIL).forEach(model -> out.println(model.name()));
         out.println("etcd");
         Workload.names().forEach(out::println);
+        Brokers.names().forEach(out::println);
         out.println();
         out.println("consistency models of transactions, from weak to strong:");
         for (ConsistencyModel model : ConsistencyModel.values()) {
@@ -102,6 +105,7 @@ final class CheckCommand {
         }
         out.println();
         out.println("consistency models of registers: sequential, causal");
+        out.println("consistency models of queues and logs: " + Promise.NAMES);
         out.println();
         out.println("calls and results:");
         for (String name : Signatures.names()) {

@@ -125,7 +125,7 @@ final class Doubts {
         return doubts;
     }
 
-    private static Optional<String> ofKeys(History history) {
+    static Optional<String> ofKeys(History history) {
         int keyless = first(history, shape -> shape.key() == Nil.NIL && shape.outcome() == Outcome.OK);
         return keyless < 0 || first(history, shape -> shape.key() != Nil.NIL) < 0
                 ? Optional.empty()

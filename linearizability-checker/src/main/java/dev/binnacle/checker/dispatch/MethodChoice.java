@@ -4,6 +4,8 @@ import dev.binnacle.checker.CheckOptions;
 import dev.binnacle.checker.CheckResult;
 import dev.binnacle.checker.Expectation;
 import dev.binnacle.checker.Verdict;
+import dev.binnacle.checker.broker.Brokers;
+import dev.binnacle.checker.broker.Promise;
 import dev.binnacle.checker.cycles.ConsistencyModel;
 import dev.binnacle.checker.cycles.TransactionChecker;
 import dev.binnacle.checker.etcd.EtcdCounts;
@@ -201,6 +203,10 @@ public final class MethodChoice {
         History all = recorded.withLowerCaseFunctions();
         Signature signature = ModelChoice.choose(all, Workload.canonicalName(expected.model()), initial);
         try {
+            if (isOfBroker(signature.name())) {
+                return reportBroker(
+                        Brokers.exists(signature.name()) ? signature.name() : Brokers.TOTAL_QUEUE, all, initial);
+            }
             Report report = reportAs(signature.name(), all, initial);
             if (report.verdict() == Verdict.VIOLATION && !ModelChoice.isNamed(recorded, expected.model())) {
                 requireCertainModel(signature, all, initial);
@@ -221,6 +227,25 @@ public final class MethodChoice {
                     Report.Core.none(),
                     Report.Witness.none());
         }
+    }
+
+    /** A promise of delivery replaces linearizability for a queue. */
+    private boolean isOfBroker(String model) {
+        return Brokers.exists(model)
+                || (model.endsWith("queue")
+                        && !expected.consistency().isEmpty()
+                        && Promise.named(expected.consistency()).isPresent());
+    }
+
+    private Report reportBroker(String model, History history, Object initial) {
+        if (initial != Nil.NIL) {
+            throw new IllegalArgumentException("the model " + model + " has no initial value; leave it out");
+        }
+        Report report = Brokers.check(model, history, expected.consistency(), budget)
+                .withNotJudged(history.source().omissions());
+        return report.isValid()
+                ? Doubts.apply(report, Doubts.ofKeys(history).stream().toList())
+                : report;
     }
 
     private Report reportAs(String model, History all, Object initial) {

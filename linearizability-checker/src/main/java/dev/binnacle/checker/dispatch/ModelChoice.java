@@ -1,5 +1,6 @@
 package dev.binnacle.checker.dispatch;
 
+import dev.binnacle.checker.broker.Brokers;
 import dev.binnacle.checker.model.Specifications;
 import dev.binnacle.checker.signature.Misfit;
 import dev.binnacle.checker.signature.Signature;
@@ -59,7 +60,7 @@ final class ModelChoice {
             return Specifications.infer(history);
         } catch (IllegalArgumentException e) {
             return Signatures.names().stream()
-                    .filter(name -> !name.equals("register") && !Workload.exists(name))
+                    .filter(name -> !name.equals("register") && !Workload.exists(name) && !Brokers.exists(name))
                     .max(Comparator.comparingLong(name -> Signatures.of(name).countKnownFunctions(history)))
                     .orElseThrow();
         }

@@ -71,6 +71,9 @@ public final class Specifications {
         if (functions.isEmpty()) {
             return "register";
         }
+        if (functions.contains("poll") && functions.contains("send")) {
+            return "kafka";
+        }
         if (functions.contains("txn")) {
             return hasAppend(history.shapes()) ? "list-append" : "multi-register";
         }
@@ -93,6 +96,8 @@ public final class Specifications {
             new Hint("cas-register", "", Set.of("read", "write", "cas")),
             new Hint("key-value", "", Set.of("get", "put", "append")),
             new Hint("queue", "", Set.of("enqueue", "dequeue", "drain")),
+            new Hint("broker-queue", "receive", Set.of("send", "receive", "ack", "drain", "drained")),
+            new Hint("broker-log", "fetch", Set.of("send", "fetch", "drained")),
             new Hint("stack", "", Set.of("push", "pop")),
             new Hint("fenced-lock", "write", Set.of("acquire", "release", "expire", "write")),
             new Hint("mutex", "", Set.of("acquire", "release", "lock", "unlock")),

@@ -7,14 +7,17 @@ import static dev.binnacle.checker.signature.ValueShape.BOOLEAN;
 import static dev.binnacle.checker.signature.ValueShape.CHANGE;
 import static dev.binnacle.checker.signature.ValueShape.COLLECTION;
 import static dev.binnacle.checker.signature.ValueShape.ELEMENT;
-import static dev.binnacle.checker.signature.ValueShape.LIST;
 import static dev.binnacle.checker.signature.ValueShape.LIST_STEPS;
+import static dev.binnacle.checker.signature.ValueShape.LOG_ENTRIES;
 import static dev.binnacle.checker.signature.ValueShape.NONE;
 import static dev.binnacle.checker.signature.ValueShape.NUMBER;
 import static dev.binnacle.checker.signature.ValueShape.NUMBER_OR_NIL;
+import static dev.binnacle.checker.signature.ValueShape.POLLS;
 import static dev.binnacle.checker.signature.ValueShape.REGISTER_STEPS;
 import static dev.binnacle.checker.signature.ValueShape.REGISTER_VALUES;
 import static dev.binnacle.checker.signature.ValueShape.SCALAR;
+import static dev.binnacle.checker.signature.ValueShape.SENDS;
+import static dev.binnacle.checker.signature.ValueShape.SENDS_WITH_OFFSETS;
 import static dev.binnacle.checker.signature.ValueShape.SUCCESS;
 import static dev.binnacle.checker.signature.ValueShape.TOKEN;
 import static dev.binnacle.checker.signature.ValueShape.UNUSED;
@@ -49,7 +52,11 @@ public final class Signatures {
             "set-full",
             "eventual-counter",
             "monotonic",
-            "causal");
+            "causal",
+            "total-queue",
+            "broker-queue",
+            "broker-log",
+            "kafka");
 
     private Signatures() {}
 
@@ -91,7 +98,7 @@ public final class Signatures {
                 List.of(
                         entry("enqueue", ELEMENT, ACKNOWLEDGEMENT),
                         entry("dequeue", NONE, VALUE),
-                        entry("drain", NONE, LIST));
+                        entry("drain", NONE, COLLECTION));
             case "stack" -> List.of(entry("push", ELEMENT, ACKNOWLEDGEMENT), entry("pop", NONE, VALUE));
             case "mutex" -> List.of(entry("acquire lock release unlock", UNUSED, ACKNOWLEDGEMENT));
             case "fenced-lock" ->
@@ -108,9 +115,33 @@ public final class Signatures {
                         entry("read r get increment inc txn", UNUSED, REGISTER_VALUES),
                         entry("add write w put", VALUE, ACKNOWLEDGEMENT));
             case "causal" -> List.of(entry("read read-init r", NONE, VALUE), entry("write w", VALUE, ACKNOWLEDGEMENT));
-            default -> throw new IllegalArgumentException("no model '" + name + "'; --models lists them");
+            default -> ofBroker(name);
         };
         return new Signature(name, (Workload.exists(name) ? "the workload " : "the model ") + name, functions);
+    }
+
+    private static List<Signature.Entry> ofBroker(String name) {
+        return switch (name) {
+            case "total-queue" -> of("queue").functions();
+            case "broker-queue" ->
+                List.of(
+                        entry("send enqueue", ELEMENT, UNUSED),
+                        entry("receive dequeue", NONE, VALUE),
+                        entry("ack", ELEMENT, ACKNOWLEDGEMENT),
+                        entry("drain", NONE, COLLECTION),
+                        entry("drained", UNUSED, UNUSED));
+            case "broker-log" ->
+                List.of(
+                        entry("send", ELEMENT, NUMBER_OR_NIL),
+                        entry("fetch", NUMBER, LOG_ENTRIES),
+                        entry("drained", UNUSED, UNUSED));
+            case "kafka" ->
+                List.of(
+                        entry("send", SENDS, SENDS_WITH_OFFSETS),
+                        entry("poll", UNUSED, POLLS),
+                        entry("assign subscribe crash debug-topic-partitions", UNUSED, UNUSED));
+            default -> throw new IllegalArgumentException("no model '" + name + "'; --models lists them");
+        };
     }
 
     /** Returns the names of the models and workloads that take all operations of the history. */

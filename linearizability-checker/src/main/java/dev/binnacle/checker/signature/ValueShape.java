@@ -9,6 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What the argument or the result of a function may be. */
@@ -33,6 +34,10 @@ enum ValueShape {
     BOOLEAN("true or false"),
     COLLECTION("a collection"),
     LIST("a list"),
+    LOG_ENTRIES("[[offset message] ...]"),
+    SENDS("[[send key message] ...]"),
+    SENDS_WITH_OFFSETS("[[send key [offset message]] ...]"),
+    POLLS("[[poll {key [[offset message] ...]}] ...]"),
     BALANCES("a map or a list of balances"),
     REGISTER_VALUES("a whole number, a map of them, or steps [r key number]"),
     /** The result of a write. False is excluded, because it may mean that the write failed. */
@@ -105,6 +110,16 @@ enum ValueShape {
             case BOOLEAN -> value instanceof Boolean;
             case COLLECTION -> value == Nil.NIL || value instanceof Collection;
             case LIST -> value == Nil.NIL || value instanceof List;
+            case LOG_ENTRIES -> value == Nil.NIL || isListOf(value, 2, entry -> NUMBER.fits(entry.getFirst()));
+            case SENDS -> isListOf(value, 3, step -> step.getFirst().equals("send"));
+            case SENDS_WITH_OFFSETS -> isListOf(value, 3, step -> VERSIONED_VALUE.fits(step.getLast()));
+            case POLLS ->
+                isListOf(
+                        value,
+                        2,
+                        step -> step.getLast() instanceof Map<?, ?> polled
+                                ? allFit(LOG_ENTRIES, polled.values())
+                                : step.getLast() == Nil.NIL);
             case BALANCES ->
                 value instanceof Map<?, ?> map
                         ? allFit(NUMBER_OR_NIL, map.values())
@@ -113,6 +128,13 @@ enum ValueShape {
                 value instanceof Map<?, ?> map ? allFit(NUMBER_OR_NIL, map.values()) : NUMBER_OR_NIL.fits(value);
             default -> true;
         };
+    }
+
+    /** Whether the value is a list of lists that have this length and pass the test. */
+    private static boolean isListOf(Object value, int length, Predicate<List<?>> test) {
+        return value instanceof List<?> items
+                && items.stream()
+                        .allMatch(item -> item instanceof List<?> parts && parts.size() == length && test.test(parts));
     }
 
     private static boolean allFit(ValueShape shape, Collection<?> values) {

@@ -1,6 +1,5 @@
 /**
- * What a message broker promises, and the judges of its histories. Internal, except for {@link
- * dev.binnacle.harness.broker.Delivery} and {@link dev.binnacle.harness.broker.Ordering}.
+ * What a message broker promises. The checker judges its histories.
  */
 @NullMarked
 package dev.binnacle.harness.broker;

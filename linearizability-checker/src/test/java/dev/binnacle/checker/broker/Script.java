@@ -1,5 +1,7 @@
-package dev.binnacle.harness.broker;
+package dev.binnacle.checker.broker;
 
+import dev.binnacle.checker.CheckOptions;
+import dev.binnacle.checker.Checker;
 import dev.binnacle.checker.report.Report;
 import dev.binnacle.history.History;
 import dev.binnacle.history.HistoryBuilder;
@@ -9,6 +11,7 @@ import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -22,6 +25,23 @@ final class Script {
     private long nowNs;
     private int client;
     private boolean isFinal;
+
+    static Report judgeQueue(History history, Promise promise, boolean hasAcks, long nodeCount, long futileCount) {
+        Map<String, Object> facts =
+                Map.of(Brokers.ACKS, hasAcks, Brokers.NODES, nodeCount, Brokers.FUTILE_RECEIVES, futileCount);
+        return judge(Brokers.QUEUE, history, promise, facts);
+    }
+
+    static Report judgeLog(History history, Promise promise, long nodeCount) {
+        return judge(Brokers.LOG, history, promise, Map.of(Brokers.NODES, nodeCount));
+    }
+
+    private static Report judge(String model, History history, Promise promise, Map<String, Object> facts) {
+        HistorySource.Notes notes =
+                new HistorySource.Notes(promise.name(), history.source().notes().faults(), List.of(), false, facts);
+        return Checker.report(
+                history.withSource(history.source().withModel(model).withNotes(notes)), CheckOptions.defaults());
+    }
 
     /** The anomalies that a report names. */
     static Set<String> headings(Report report) {
@@ -73,15 +93,15 @@ final class Script {
     }
 
     Script send(String message, long offset) {
-        return add(Calls.SEND, message, offset, Outcome.OK);
+        return add(Brokers.SEND, message, offset, Outcome.OK);
     }
 
     Script receive(String message) {
-        return add(Calls.RECEIVE, null, message, Outcome.OK);
+        return add(Brokers.RECEIVE, null, message, Outcome.OK);
     }
 
     Script ack(String message) {
-        return add(Calls.ACK, message, null, Outcome.OK);
+        return add(Brokers.ACK, message, null, Outcome.OK);
     }
 
     Script unanswered(String function, @Nullable String argument) {
@@ -94,11 +114,11 @@ final class Script {
                 .map(entry -> entry.split(":", -1))
                 .map(parts -> List.<Object>of(Long.valueOf(parts[0]), parts[1]))
                 .toList();
-        return add(Calls.FETCH, from, pairs, Outcome.OK);
+        return add(Brokers.FETCH, from, pairs, Outcome.OK);
     }
 
     Script drained() {
-        return add(Calls.DRAINED, null, null, Outcome.OK);
+        return add(Brokers.DRAINED, null, null, Outcome.OK);
     }
 
     /** So many messages pass through a queue, one after the other. */

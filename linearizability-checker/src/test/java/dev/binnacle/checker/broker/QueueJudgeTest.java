@@ -1,14 +1,16 @@
-package dev.binnacle.harness.broker;
+package dev.binnacle.checker.broker;
 
-import static dev.binnacle.harness.broker.Delivery.AT_LEAST_ONCE;
-import static dev.binnacle.harness.broker.Delivery.AT_MOST_ONCE;
-import static dev.binnacle.harness.broker.Delivery.EXACTLY_ONCE;
-import static dev.binnacle.harness.broker.Ordering.NONE;
-import static dev.binnacle.harness.broker.Ordering.PER_SENDER;
-import static dev.binnacle.harness.broker.Ordering.TOTAL;
+import static dev.binnacle.checker.broker.Promise.Delivery.AT_LEAST_ONCE;
+import static dev.binnacle.checker.broker.Promise.Delivery.AT_MOST_ONCE;
+import static dev.binnacle.checker.broker.Promise.Delivery.EXACTLY_ONCE;
+import static dev.binnacle.checker.broker.Promise.Ordering.NONE;
+import static dev.binnacle.checker.broker.Promise.Ordering.PER_SENDER;
+import static dev.binnacle.checker.broker.Promise.Ordering.TOTAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.binnacle.checker.broker.Promise.Delivery;
+import dev.binnacle.checker.broker.Promise.Ordering;
 import org.junit.jupiter.api.Test;
 
 /** The borders of each rule, and the words of the verdicts. */
@@ -16,23 +18,23 @@ class QueueJudgeTest {
     private final Script script = new Script();
 
     private String withAcks(Delivery delivery, Ordering ordering) {
-        return QueueJudge.judge(script.traffic(10).drained().history(), new Promise(delivery, ordering), true, 1, 0)
+        return Script.judgeQueue(script.traffic(10).drained().history(), new Promise(delivery, ordering), true, 1, 0)
                 .text();
     }
 
     private String withoutAcks(Delivery delivery, Ordering ordering) {
-        return QueueJudge.judge(script.traffic(10).drained().history(), new Promise(delivery, ordering), false, 1, 0)
+        return Script.judgeQueue(script.traffic(10).drained().history(), new Promise(delivery, ordering), false, 1, 0)
                 .text();
     }
 
     private String asItIs(Delivery delivery, int nodeCount) {
-        return QueueJudge.judge(script.history(), new Promise(delivery, NONE), true, nodeCount, 0)
+        return Script.judgeQueue(script.history(), new Promise(delivery, NONE), true, nodeCount, 0)
                 .text();
     }
 
     @Test
     void a_receive_without_an_answer_excuses_no_loss_if_there_are_acks() {
-        script.send("a").unanswered(Calls.RECEIVE, null);
+        script.send("a").unanswered(Brokers.RECEIVE, null);
 
         assertThat(withAcks(AT_LEAST_ONCE, NONE))
                 .startsWith("VIOLATION")
@@ -41,22 +43,22 @@ class QueueJudgeTest {
 
     @Test
     void a_message_that_was_received_must_come_again_even_if_its_send_had_no_answer() {
-        script.unanswered(Calls.SEND, "a").receive("a");
+        script.unanswered(Brokers.SEND, "a").receive("a");
 
         assertThat(withAcks(AT_LEAST_ONCE, NONE)).contains("was not acknowledged, and never came again");
     }
 
     @Test
     void a_send_or_an_ack_without_an_answer_may_have_happened_or_not() {
-        script.unanswered(Calls.SEND, "a").send("b").receive("b").unanswered(Calls.ACK, "b");
-        script.send("c").receive("c").unanswered(Calls.ACK, "c").receive("c").ack("c");
+        script.unanswered(Brokers.SEND, "a").send("b").receive("b").unanswered(Brokers.ACK, "b");
+        script.send("c").receive("c").unanswered(Brokers.ACK, "c").receive("c").ack("c");
 
         assertThat(withAcks(EXACTLY_ONCE, TOTAL)).startsWith("VALID");
     }
 
     @Test
     void a_receive_without_an_answer_excuses_a_missing_message_and_the_verdict_says_so() {
-        script.send("a").unanswered(Calls.RECEIVE, null);
+        script.send("a").unanswered(Brokers.RECEIVE, null);
 
         assertThat(withoutAcks(EXACTLY_ONCE, NONE))
                 .startsWith("VALID")
@@ -65,7 +67,7 @@ class QueueJudgeTest {
 
     @Test
     void a_receive_without_an_answer_excuses_only_one_message() {
-        script.send("a").send("b").unanswered(Calls.RECEIVE, null);
+        script.send("a").send("b").unanswered(Brokers.RECEIVE, null);
 
         assertThat(withoutAcks(EXACTLY_ONCE, NONE)).contains("Lost: 1 message", "or else as many of those above");
     }
@@ -74,12 +76,12 @@ class QueueJudgeTest {
     void a_queue_does_not_pass_on_the_excuse_of_a_futile_receive() {
         script.send("a")
                 .send("b")
-                .unanswered(Calls.RECEIVE, null)
-                .unanswered(Calls.RECEIVE, null)
+                .unanswered(Brokers.RECEIVE, null)
+                .unanswered(Brokers.RECEIVE, null)
                 .traffic(10)
                 .drained();
 
-        assertThat(QueueJudge.judge(script.history(), new Promise(EXACTLY_ONCE, NONE), false, 1, 1)
+        assertThat(Script.judgeQueue(script.history(), new Promise(EXACTLY_ONCE, NONE), false, 1, 1)
                         .text())
                 .startsWith("UNDECIDED")
                 .contains("2 are missing or late, such as a, but only 1 receive without an answer");
@@ -87,7 +89,7 @@ class QueueJudgeTest {
 
     @Test
     void a_receive_cannot_have_taken_a_message_that_was_overtaken_before_it_began() {
-        script.send("a").send("b").receive("b").unanswered(Calls.RECEIVE, null);
+        script.send("a").send("b").receive("b").unanswered(Brokers.RECEIVE, null);
 
         assertThat(withoutAcks(EXACTLY_ONCE, TOTAL)).contains("Lost: 1 message (a).");
     }
@@ -137,7 +139,7 @@ class QueueJudgeTest {
 
     @Test
     void a_late_message_may_be_a_redelivery_after_a_receive_without_an_answer() {
-        script.send("a").send("b").unanswered(Calls.RECEIVE, null);
+        script.send("a").send("b").unanswered(Brokers.RECEIVE, null);
         script.receive("b").ack("b").receive("a").ack("a");
 
         assertThat(withAcks(EXACTLY_ONCE, TOTAL))
@@ -148,7 +150,11 @@ class QueueJudgeTest {
 
     @Test
     void a_late_message_is_no_redelivery_in_a_queue_that_never_redelivers() {
-        script.send("a").send("b").unanswered(Calls.RECEIVE, null).receive("b").receive("a");
+        script.send("a")
+                .send("b")
+                .unanswered(Brokers.RECEIVE, null)
+                .receive("b")
+                .receive("a");
 
         assertThat(withoutAcks(EXACTLY_ONCE, TOTAL)).contains("Reordered: 1 message (a).");
     }
@@ -189,6 +195,6 @@ class QueueJudgeTest {
 
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> withAcks(EXACTLY_ONCE, NONE))
-                .withMessageContaining("not 'purge'");
+                .withMessageContaining("no function 'purge'");
     }
 }

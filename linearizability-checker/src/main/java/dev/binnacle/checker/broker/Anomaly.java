@@ -1,4 +1,4 @@
-package dev.binnacle.harness.broker;
+package dev.binnacle.checker.broker;
 
 /** What can go wrong with a message. */
 enum Anomaly {

@@ -1,8 +1,10 @@
-package dev.binnacle.harness.broker;
+package dev.binnacle.checker.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.checker.Verdict;
+import dev.binnacle.checker.broker.Promise.Delivery;
+import dev.binnacle.checker.broker.Promise.Ordering;
 import dev.binnacle.checker.report.Report;
 import dev.binnacle.history.History;
 import java.util.ArrayList;
@@ -32,7 +34,7 @@ class QueueJudgeProperties {
             @ForAll long seed, @ForAll Delivery delivery, @ForAll Ordering ordering, @ForAll boolean hasAcks) {
         History history = new SimulatedQueue(seed, hasAcks, Mistake.NONE).run();
 
-        Report report = QueueJudge.judge(history, new Promise(delivery, ordering), hasAcks, 1, 0);
+        Report report = Script.judgeQueue(history, new Promise(delivery, ordering), hasAcks, 1, 0);
 
         assertThat(report.verdict()).as(report.text()).isEqualTo(Verdict.LINEARIZABLE);
     }
@@ -60,7 +62,7 @@ class QueueJudgeProperties {
             case GARBLES -> "Invented";
         };
 
-        Report report = QueueJudge.judge(history, new Promise(delivery, ordering), hasAcks, 1, 0);
+        Report report = Script.judgeQueue(history, new Promise(delivery, ordering), hasAcks, 1, 0);
 
         assertThat(Script.headings(report)).as(report.text()).isEqualTo(isNamed ? Set.of(heading) : Set.of());
         assertThat(report.verdict()).isEqualTo(isNamed ? Verdict.VIOLATION : Verdict.LINEARIZABLE);
@@ -71,13 +73,14 @@ class QueueJudgeProperties {
             @ForAll long seed, @ForAll boolean isTotal) {
         SimulatedQueue queue = new SimulatedQueue(seed, false, Mistake.NONE);
         History history = queue.run();
-        Sends sends = new Sends(new Calls(history, Calls.SEND, Calls.RECEIVE, Calls.DRAINED));
-        Map<String, Long> positions = new HashMap<>();
+        Sends sends =
+                new Sends(new Run(history), Calls.byKey(history).iterator().next());
+        Map<Object, Long> positions = new HashMap<>();
         sends.messages().stream()
                 .filter(_ -> queue.run.happens(70))
                 .forEach(message -> positions.put(message, queue.run.random.nextLong(Long.MAX_VALUE)));
-        Map<String, String> expected = new HashMap<>();
-        for (String message : sends.messages()) {
+        Map<Object, Object> expected = new HashMap<>();
+        for (Object message : sends.messages()) {
             int send = sends.of(message);
             positions.entrySet().stream()
                     .filter(other -> history.returnNs(send) < history.callNs(sends.of(other.getKey())))
@@ -86,7 +89,7 @@ class QueueJudgeProperties {
                     .ifPresent(other -> expected.put(message, other.getKey()));
         }
 
-        assertThat(sends.foremostFollowers(isTotal ? Ordering.TOTAL : Ordering.PER_SENDER, positions))
+        assertThat(sends.foremostFollowers(isTotal ? Ordering.TOTAL : Ordering.PER_SENDER, sends.messages(), positions))
                 .isEqualTo(expected);
     }
 
@@ -119,7 +122,7 @@ class QueueJudgeProperties {
                 int client = run.random.nextInt(SimulatedRun.CLIENTS);
                 String message = "m" + step;
                 if (run.happens(60)) {
-                    run.call(client, Calls.SEND, message, () -> store(message));
+                    run.call(client, Brokers.SEND, message, () -> store(message));
                 } else {
                     consume(client, run.happens(20));
                 }
@@ -132,15 +135,15 @@ class QueueJudgeProperties {
             while (!waiting.isEmpty()) {
                 consume(0, false);
             }
-            run.call(0, Calls.DRAINED, null, () -> null);
+            run.call(0, Brokers.DRAINED, null, () -> null);
             return run.history();
         }
 
         private void consume(int client, boolean deserts) {
-            Optional<String> message = run.call(client, Calls.RECEIVE, null, this::take);
+            Optional<String> message = run.call(client, Brokers.RECEIVE, null, this::take);
             if (hasAcks && message.isPresent() && !deserts) {
                 Held delivery = new Held(message.get(), deliveryCount);
-                run.call(client, Calls.ACK, message.get(), () -> held.remove(delivery));
+                run.call(client, Brokers.ACK, message.get(), () -> held.remove(delivery));
             }
         }
 

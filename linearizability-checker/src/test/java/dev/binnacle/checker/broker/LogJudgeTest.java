@@ -1,9 +1,11 @@
-package dev.binnacle.harness.broker;
+package dev.binnacle.checker.broker;
 
-import static dev.binnacle.harness.broker.Delivery.AT_LEAST_ONCE;
-import static dev.binnacle.harness.broker.Delivery.EXACTLY_ONCE;
+import static dev.binnacle.checker.broker.Promise.Delivery.AT_LEAST_ONCE;
+import static dev.binnacle.checker.broker.Promise.Delivery.EXACTLY_ONCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.checker.broker.Promise.Delivery;
+import dev.binnacle.checker.broker.Promise.Ordering;
 import dev.binnacle.checker.report.Report;
 import org.junit.jupiter.api.Test;
 
@@ -12,7 +14,7 @@ class LogJudgeTest {
     private final Script script = new Script();
 
     private Report judge(Delivery delivery) {
-        return LogJudge.judge(script.history(), new Promise(delivery, Ordering.TOTAL), 2);
+        return Script.judgeLog(script.history(), new Promise(delivery, Ordering.TOTAL), 2);
     }
 
     @Test
@@ -27,14 +29,18 @@ class LogJudgeTest {
 
     @Test
     void a_message_that_was_fetched_must_stay_even_if_its_send_had_no_answer() {
-        script.unanswered(Calls.SEND, "a").fetch(0, "0:a").finallyAs(1).fetch(0).drained();
+        script.unanswered(Brokers.SEND, "a")
+                .fetch(0, "0:a")
+                .finallyAs(1)
+                .fetch(0)
+                .drained();
 
         assertThat(judge(AT_LEAST_ONCE).text()).contains("Lost: 1 message (a).");
     }
 
     @Test
     void a_send_without_an_answer_may_arrive_between_two_drains() {
-        script.unanswered(Calls.SEND, "a").finallyAs(1).fetch(0).drained();
+        script.unanswered(Brokers.SEND, "a").finallyAs(1).fetch(0).drained();
         script.finallyAs(2).fetch(0, "0:a").drained();
 
         assertThat(Script.headings(judge(EXACTLY_ONCE))).isEmpty();
@@ -42,7 +48,7 @@ class LogJudgeTest {
 
     @Test
     void two_nodes_with_different_messages_at_one_offset_have_lost_them() {
-        script.unanswered(Calls.SEND, "a").unanswered(Calls.SEND, "b");
+        script.unanswered(Brokers.SEND, "a").unanswered(Brokers.SEND, "b");
         script.finallyAs(1).fetch(0, "0:a").drained();
         script.finallyAs(2).fetch(0, "0:b").drained();
 

@@ -1,8 +1,10 @@
-package dev.binnacle.harness.broker;
+package dev.binnacle.checker.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.checker.Verdict;
+import dev.binnacle.checker.broker.Promise.Delivery;
+import dev.binnacle.checker.broker.Promise.Ordering;
 import dev.binnacle.checker.report.Report;
 import dev.binnacle.history.History;
 import java.util.List;
@@ -33,7 +35,7 @@ class LogJudgeProperties {
     void a_correct_log_keeps_every_promise(@ForAll long seed, @ForAll Delivery delivery, @ForAll Ordering ordering) {
         History history = new SimulatedLog(seed, Mistake.NONE).run();
 
-        Report report = LogJudge.judge(history, new Promise(delivery, ordering), NODES);
+        Report report = Script.judgeLog(history, new Promise(delivery, ordering), NODES);
 
         assertThat(report.verdict()).as(report.text()).isEqualTo(Verdict.LINEARIZABLE);
     }
@@ -52,7 +54,7 @@ class LogJudgeProperties {
             case GARBLES -> Set.of("Invented");
         };
 
-        Report report = LogJudge.judge(history, new Promise(delivery, ordering), NODES);
+        Report report = Script.judgeLog(history, new Promise(delivery, ordering), NODES);
 
         assertThat(Script.headings(report)).as(report.text()).isEqualTo(expected);
         assertThat(report.verdict()).isEqualTo(expected.isEmpty() ? Verdict.LINEARIZABLE : Verdict.VIOLATION);
@@ -79,7 +81,7 @@ class LogJudgeProperties {
                 int client = run.random.nextInt(SimulatedRun.CLIENTS);
                 String message = "m" + step;
                 if (run.random.nextBoolean()) {
-                    run.call(client, Calls.SEND, message, () -> append(message));
+                    run.call(client, Brokers.SEND, message, () -> append(message));
                 } else if (mistake != Mistake.FILLS_OLD_GAPS) { // a consumer would also miss these messages
                     positions[client] = fetch(client, positions[client]);
                 }
@@ -90,13 +92,13 @@ class LogJudgeProperties {
                 for (long position = 0; position <= log.lastKey(); ) {
                     position = fetch(node, position);
                 }
-                run.call(node, Calls.DRAINED, null, () -> null);
+                run.call(node, Brokers.DRAINED, null, () -> null);
             }
             return run.history();
         }
 
         private long fetch(int client, long from) {
-            Optional<List<List<Object>>> entries = run.call(client, Calls.FETCH, from, () -> entriesFrom(from));
+            Optional<List<List<Object>>> entries = run.call(client, Brokers.FETCH, from, () -> entriesFrom(from));
             return entries.orElse(List.of()).stream()
                     .mapToLong(pair -> (Long) pair.getFirst() + 1)
                     .reduce(from, Math::max);

@@ -1,4 +1,4 @@
-package dev.binnacle.harness.broker;
+package dev.binnacle.checker.broker;
 
 import dev.binnacle.history.History;
 import dev.binnacle.history.HistoryBuilder;
