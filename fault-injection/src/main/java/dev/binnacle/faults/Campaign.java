@@ -208,8 +208,11 @@ final class Campaign {
     }
 
     private SystemUnderTest binnacle(Path root, List<String> flags) throws IOException {
-        return options.memoryMib() > 0
-                ? SystemUnderTest.binnacleWithMemory(root, flags, options.memoryMib())
+        if (options.memoryMib() > 0) {
+            return SystemUnderTest.binnacleWithMemory(root, flags, options.memoryMib());
+        }
+        return options.hasPackagedJvm()
+                ? SystemUnderTest.packagedBinnacle(root, flags)
                 : SystemUnderTest.binnacle(root, flags);
     }
 

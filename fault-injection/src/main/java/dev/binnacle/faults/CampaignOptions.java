@@ -89,6 +89,12 @@ final class CampaignOptions {
                     "with generated clients: no member may take more; Binnacle runs as in a container of this size")
     private @Nullable Integer memoryMib;
 
+    @Option(
+            names = "--packaged-jvm",
+            description = "give Binnacle the JVM options of its packages; by default it runs without the optimizing"
+                    + " compiler, which saves processors")
+    private boolean hasPackagedJvm;
+
     @Option(names = "--member-flag", paramLabel = "FLAG", description = "additional flag for every member; repeatable")
     private List<String> memberFlags = new ArrayList<>();
 
@@ -213,6 +219,10 @@ final class CampaignOptions {
     }
 
     /** 0 if there is no limit. */
+    boolean hasPackagedJvm() {
+        return hasPackagedJvm;
+    }
+
     int memoryMib() {
         if (memoryMib != null && memoryMib < 1) {
             throw new IllegalArgumentException("--memory must be a positive number of MiB, such as 256");

@@ -102,6 +102,8 @@ record TestEnvironment(
         }
         if (memoryMib > 0) {
             command.append(" --memory ").append(memoryMib);
+        } else if (system.hasPackagedJvm()) {
+            command.append(" --packaged-jvm");
         }
         command.append(" --backend ").append(backend);
         system.extraFlags().forEach(flag -> command.append(" --member-flag ").append(Shell.quote(flag)));

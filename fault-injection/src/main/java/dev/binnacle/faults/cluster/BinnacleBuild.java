@@ -74,10 +74,19 @@ public record BinnacleBuild(Path root, Path jar, String version) {
                 choose_jvm_options "$@"
                 exec "$java" -XX:MaxRAM=%1$sm $jvm_options "$@"
                 """.formatted(memoryMib);
-        Path options =
-                root.resolve((isArchive(root) ? "" : "impl/distribution/src/main/package/") + "lib/jvm-options.sh");
-        return Stream.concat(Stream.of("sh", "-c", script, options.toString()), command(List.of()).stream())
+        return Stream.concat(Stream.of("sh", "-c", script, optionsScript()), command(List.of()).stream())
                 .toList();
+    }
+
+    /** The options that the launcher gives a new member. They are chosen here, because a container has no shell. */
+    List<String> launcherOptions() throws IOException {
+        String script = ". \"$0\"; BINNACLE_JAVA_OPTS=; choose_jvm_options; echo $jvm_options";
+        return List.of(Shell.run("sh", "-c", script, optionsScript()).strip().split(" ", -1));
+    }
+
+    private String optionsScript() {
+        return root.resolve((isArchive(root) ? "" : "impl/distribution/src/main/package/") + "lib/jvm-options.sh")
+                .toString();
     }
 
     private static boolean isArchive(Path root) {

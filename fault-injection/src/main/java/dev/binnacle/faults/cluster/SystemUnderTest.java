@@ -36,6 +36,8 @@ public record SystemUnderTest(
         @Nullable StoreFile store) {
     public static final Path DEBIAN_ETCD = Path.of("/usr/bin/etcd");
 
+    private static final String WITHOUT_C2 = "-XX:TieredStopAtLevel=1";
+
     public SystemUnderTest {
         command = List.copyOf(command);
         files = List.copyOf(files);
@@ -72,13 +74,27 @@ public record SystemUnderTest(
 
     /** The Binnacle of a checkout or of an unpacked archive. */
     public static SystemUnderTest binnacle(Path root, List<String> extraFlags) throws IOException {
-        BinnacleBuild checkout = BinnacleBuild.build(root);
         // Members run for about a minute on few shared processors, where the C2 compiler costs more than it saves.
-        List<String> command = new ArrayList<>(checkout.command(
-                List.of("-Xmx512m", "-XX:+ExitOnOutOfMemoryError", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1")));
+        List<String> options = List.of("-Xmx512m", "-XX:+ExitOnOutOfMemoryError", "-XX:+UseSerialGC", WITHOUT_C2);
+        return binnacle(BinnacleBuild.build(root), options, extraFlags);
+    }
+
+    /** As {@link #binnacle(Path, List)}, with the options that its launcher gives the JVM on this machine. */
+    public static SystemUnderTest packagedBinnacle(Path root, List<String> extraFlags) throws IOException {
+        BinnacleBuild build = BinnacleBuild.build(root);
+        return binnacle(build, build.launcherOptions(), extraFlags);
+    }
+
+    private static SystemUnderTest binnacle(BinnacleBuild build, List<String> javaOptions, List<String> extraFlags) {
+        List<String> command = new ArrayList<>(build.command(javaOptions));
         command.add("--snapshot-catchup-entries=100"); // a member that was away for seconds needs a snapshot
-        List<Path> files = List.of(root.resolve(".mvn"), root.resolve("impl/server/target"));
-        return new SystemUnderTest("binnacle", checkout.version(), command, files, extraFlags, Map.of());
+        List<Path> files = List.of(build.root().resolve(".mvn"), build.root().resolve("impl/server/target"));
+        return new SystemUnderTest("binnacle", build.version(), command, files, extraFlags, Map.of());
+    }
+
+    /** Whether this is Binnacle with the options of its launcher. */
+    public boolean hasPackagedJvm() {
+        return name.equals("binnacle") && command.contains("-cp") && !command.contains(WITHOUT_C2);
     }
 
     /** Binnacle with its default flags, and with the JVM that its launcher chooses for this much memory. */
@@ -139,9 +155,11 @@ public record SystemUnderTest(
 
     /** Returns a copy with another limit for the heap; see {@link Capability#HEAP}. */
     public SystemUnderTest withHeap(int sizeMegabytes) {
-        List<String> limited = command.stream()
-                .map(word -> word.startsWith("-Xmx") ? "-Xmx" + sizeMegabytes + "m" : word)
-                .toList();
+        List<String> limited = new ArrayList<>(command);
+        if (limited.contains("-cp")) {
+            limited.removeIf(word -> word.startsWith("-Xmx"));
+            limited.add(limited.indexOf("-cp"), "-Xmx" + sizeMegabytes + "m");
+        }
         return new SystemUnderTest(name, version, limited, files, extraFlags, missing, store);
     }
 
