@@ -2,6 +2,7 @@ package dev.binnacle.system.e2e.clients;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -101,19 +102,33 @@ final class Lane {
             for (int store = 1; store < byStore.size(); store++) {
                 byJudge.put(setup.stores().get(store).name(), byStore.get(store).get(index));
             }
+            String name = sequences.get(index).name();
+            setup.recording().ifPresent(recording -> byJudge.put("the recording", recording.holdingsOf(name)));
             comparisons.add(new Comparison(byStore.get(0).get(index), byJudge));
         }
         Waits.atMost(Judge.PATIENCE, () -> comparisons.stream().allMatch(Comparison::lacksNothing));
         int passedCount = 0;
         for (int index = 0; index < sequences.size(); index++) {
-            passedCount += report(sequences.get(index), comparisons.get(index)) ? 1 : 0;
+            Sequence sequence = sequences.get(index);
+            List<String> gaps = List.of();
+            if (setup.recording().isPresent()) {
+                gaps = setup.recording()
+                        .get()
+                        .gapsFor(sequence.name(), byStore.get(0).get(index));
+            } else {
+                Path file = setup.logs().resolve(fileNameOf(sequence) + ".recording");
+                Files.writeString(
+                        file, Recording.textOf(sequence.name(), byStore.get(1).get(index)));
+            }
+            passedCount += report(sequence, comparisons.get(index), gaps) ? 1 : 0;
         }
         return passedCount;
     }
 
     /** All stores share the drivers, so a driver that has crashed would otherwise excuse its own client. */
-    private boolean report(Sequence sequence, Comparison comparison) throws IOException {
+    private boolean report(Sequence sequence, Comparison comparison, List<String> gapsOfRecording) throws IOException {
         List<String> faults = new ArrayList<>(comparison.faults());
+        faults.addAll(gapsOfRecording);
         setup.drivers().stream()
                 .filter(driver -> !driver.isAlive())
                 .forEach(driver -> faults.add(driver.client + " has crashed"));

@@ -3,6 +3,7 @@ package dev.binnacle.system.e2e.clients;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -25,8 +26,11 @@ public final class SequenceSuite {
 
     record Store(String name, List<String> command) {}
 
-    /** @param stores the tested store, followed by its judges */
-    record Setup(List<Driver> drivers, String etcd, List<Store> stores, Path logs) {}
+    /**
+     * @param stores the tested store, followed by its judges
+     * @param recording takes the place of etcd, which otherwise is the first judge
+     */
+    record Setup(List<Driver> drivers, String etcd, List<Store> stores, Path logs, Optional<Recording> recording) {}
 
     private SequenceSuite() {}
 
@@ -37,16 +41,21 @@ public final class SequenceSuite {
         for (String client : List.of(args).subList(6, args.length)) {
             drivers.add(new Driver(client, Path.of(args[0], client, "driver"), logs.resolve(client + ".log")));
         }
-        List<Store> stores = Stream.concat(Stream.of(args[3], args[2]), Stream.of(args[4].split(":", -1)))
+        Optional<Recording> recording = Boolean.getBoolean("binnacle.recordedEtcd")
+                ? Optional.of(Recording.read(Path.of("")))
+                : Optional.empty();
+        String liveEtcd = recording.isPresent() ? "" : args[2];
+        List<Store> stores = Stream.concat(Stream.of(args[3], liveEtcd), Stream.of(args[4].split(":", -1)))
                 .filter(program -> !program.isEmpty())
                 .map(program -> new Store(program, ClientSuite.commandOf(program)))
                 .toList();
         System.out.println("the judges of the sequences are "
                 + stores.stream().skip(1).map(Store::name).toList()
+                + (liveEtcd.isEmpty() ? " and " + Recording.FILE : "")
                 + (args[4].isEmpty() ? "; PREVIOUS would add the previous release" : ""));
         int passedCount;
         try {
-            passedCount = run(new Setup(drivers, args[2], stores, logs), sequences);
+            passedCount = run(new Setup(drivers, args[2], stores, logs, recording), sequences);
         } finally {
             drivers.forEach(Driver::close);
         }
