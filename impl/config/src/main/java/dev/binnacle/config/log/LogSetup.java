@@ -33,6 +33,10 @@ public final class LogSetup {
      */
     private static final java.util.logging.Logger GRPC_LOG = java.util.logging.Logger.getLogger("io.grpc");
 
+    /** From JDK 26 on, Chronicle warns that one of its two ways to free a buffer is gone. It takes the other. */
+    private static final java.util.logging.Logger CLEANER_LOG =
+            java.util.logging.Logger.getLogger("net.openhft.chronicle.core.internal.cleaner");
+
     private LogSetup() {}
 
     /** For commands that run no member: only warnings and errors, on the standard error stream. */
@@ -97,6 +101,11 @@ public final class LogSetup {
         }
         // Chronicle warns at every start that it cannot pin threads to cores, which Binnacle does not request.
         context.getLogger("net.openhft.affinity").setLevel(Level.ERROR);
+        // From JDK 26 on, it warns for each segment that an interrupt could close its channel. That also holds for the
+        // channel with which the log itself writes the segment, on every JDK.
+        context.getLogger("net.openhft.chronicle.bytes.internal.ChunkedMappedFile")
+                .setLevel(Level.ERROR);
+        CLEANER_LOG.setLevel(java.util.logging.Level.SEVERE);
         // Netty warns about each connection to a unix socket that it has no TCP options.
         context.getLogger("io.netty.bootstrap").setLevel(Level.ERROR);
         return root;
