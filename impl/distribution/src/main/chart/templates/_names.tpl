@@ -60,17 +60,13 @@ app.kubernetes.io/name: {{ .Values.nameOverride | default "binnacle" | quote }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end -}}
 
-{{/* Pods of earlier charts lack the third label, so it counts only where other pods may have the first two. */}}
 {{- define "binnacle.selector" -}}
 {{ include "binnacle.baseSelector" . }}
-{{- if or .Values.nameOverride (gt (len .Release.binnacleCopies) 1) }}
 binnacle.dev/cluster: {{ include "binnacle.name" . | quote }}
-{{- end }}
 {{- end -}}
 
 {{- define "binnacle.labels" -}}
-{{ include "binnacle.baseSelector" . }}
-binnacle.dev/cluster: {{ include "binnacle.name" . | quote }}
+{{ include "binnacle.selector" . }}
 app.kubernetes.io/version: {{ .Chart.AppVersion | replace "+" "_" | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end -}}

@@ -15,7 +15,7 @@ binnacle.dev/directory: {{ .Values.persistence.directory | quote }}
 
 {{/*
 What is known of the existing data, as "annotations" and their "source"; nothing if there is no data. The StatefulSet
-knows best, then the ConfigMap, and then the claims, which are all that an earlier chart or another release has left.
+knows best, then the ConfigMap, and then the claims, which are all that another release has left.
 */}}
 {{- define "binnacle.record" -}}
 {{- $name := include "binnacle.name" . -}}

@@ -10,16 +10,9 @@
 {{- end -}}
 {{- end -}}
 
-{{/* OnDelete allows no partition. Helm removes one only if it has set it, which earlier charts left to Kubernetes. */}}
+{{/* OnDelete allows no partition. Helm removes one only if it has set it, so the default is spelled out. */}}
 {{- define "binnacle.updateStrategy" -}}
 {{- if eq ((.Values.updateStrategy).type | default "") "OnDelete" -}}
-  {{- $installed := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "binnacle.name" .) -}}
-  {{- $isEarlier := not (dig "metadata" "annotations" "binnacle.dev/rollout" "" $installed) -}}
-  {{- if and $isEarlier (dig "spec" "updateStrategy" "rollingUpdate" "" $installed) -}}
-    {{- fail (print "Helm cannot change the updateStrategy of an earlier chart. First run: kubectl --namespace "
-          .Release.Namespace " patch statefulset " $installed.metadata.name
-          ` --patch '{"spec":{"updateStrategy":{"rollingUpdate":null}}}'`) -}}
-  {{- end -}}
 {type: OnDelete}
 {{- else -}}
 {type: RollingUpdate, rollingUpdate: {partition: 0}}

@@ -1,5 +1,5 @@
 {{- /*
-A release can contain this chart several times, and the names, selectors and claims of the copies must not overlap.
+A release can contain this chart several times, and the names and claims of the copies must not overlap.
 So each copy enters itself in .Release, which all charts share. Helm renders the deepest paths first, and this one is
 deep enough to come before the other files of a copy that is nested two charts further down.
 */ -}}
