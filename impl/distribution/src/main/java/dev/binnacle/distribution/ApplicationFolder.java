@@ -40,6 +40,7 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
         }
         copy(module.resolve("src/main/package/conf/binnacle.yml"), root.resolve("conf/binnacle.yml"), false);
         copy(application.packageFiles.resolve(ALERT_RULES), root.resolve(ALERT_RULES), false);
+        application.writeService();
         copy(repository.resolve("LICENSE"), root.resolve("LICENSE"), false);
         for (String script : List.of("lib/jvm-options.sh", "lib/simulated-campaign.sh")) {
             copy(module.resolve("src/main/package").resolve(script), root.resolve(script), false);
@@ -61,6 +62,17 @@ record ApplicationFolder(Path root, Path packageFiles, PackageInfo info) {
         application.writeClassPathJar();
         application.setFileTimes();
         return application;
+    }
+
+    /** The unit of the Debian package, for an archive in /opt/binnacle. */
+    private void writeService() throws IOException {
+        Path unit = root.resolve("conf/binnacle.service");
+        copy(packageFiles.resolve("systemd/binnacle.service"), unit, false);
+        Files.writeString(
+                unit,
+                Files.readString(unit)
+                        .replace("Documentation=man:binnacle(1)\n", "")
+                        .replace("/usr/bin/binnacle", "/opt/binnacle/bin/binnacle"));
     }
 
     /** Only in the package without a runtime, which is for all processors. */
