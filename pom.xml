@@ -18,6 +18,7 @@
   <!-- A module may depend only on modules above it in this list; LayersTest in impl/system-tests holds the finer rules. -->
   <modules>
     <module>impl/conventions</module>
+    <module>impl/ci</module>
     <module>impl/notices</module>
     <module>impl/cli</module>
     <module>impl/local-cluster</module>

@@ -15,11 +15,26 @@ concurrency:
   cancel-in-progress: true
 
 jobs:
+  plan:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      parts: ${{ steps.table.outputs.parts }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with: { distribution: temurin, java-version: '25' }
+      - id: table
+        run: |
+          parts=$(bash .ci/run --parts)
+          echo "parts=$parts" >> "$GITHUB_OUTPUT"
+
   run:
+    needs: plan
     strategy:
       fail-fast: false
       matrix:
-        part: [text, tests, processes, packages, libraries, etcd, lint, proof, simulation, planted-bugs, campaign]
+        part: ${{ fromJSON(needs.plan.outputs.parts) }}
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
@@ -36,10 +51,10 @@ jobs:
           sudo -E env "PATH=$PATH" bash .ci/run ${{ matrix.part }} | tee run.log
       - name: verdict
         if: always()
-        run: tail -n 1 run.log >> "$GITHUB_STEP_SUMMARY"
+        run: sed -n '/^check  *verdict/,$s/^/    /p' run.log >> "$GITHUB_STEP_SUMMARY"
       - uses: actions/upload-artifact@v4
         if: failure()
-        with: { name: 'test-reports-${{ matrix.part }}', path: '**/target/surefire-reports', if-no-files-found: ignore }
+        with: { name: 'logs-${{ matrix.part }}', path: target/ci, if-no-files-found: ignore }
 
   campaign:
     runs-on: ubuntu-24.04

@@ -9,15 +9,29 @@ permissions:
   contents: read
 
 jobs:
+  plan:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    outputs:
+      parts: ${{ steps.table.outputs.parts }}
+    steps:
+      - uses: actions/checkout@v4
+      - uses: actions/setup-java@v4
+        with: { distribution: temurin, java-version: '25' }
+      - id: table
+        run: |
+          parts=$(bash .ci/extended --parts)
+          echo "parts=$parts" >> "$GITHUB_OUTPUT"
+
   extended:
+    needs: plan
     runs-on: ubuntu-24.04
     timeout-minutes: ${{ (matrix.part == 'reports' || matrix.part == 'threads') && 330 || 180 }} # these two take hours
     strategy:
       fail-fast: false
       matrix:
-        part: [models, new-seeds, exhaustive, lock-free, threads, system-calls, mutation-score, planted-bugs, planted-bugs-in-campaigns,
-               library, packages, etcd, kubernetes, machines, pressure, campaigns, default-campaign, two-builds, clients, procedures,
-               map, soak, reports]
+        part: ${{ fromJSON(needs.plan.outputs.parts) }}
+        exclude: [{ part: simulation }] # it has a job of its own, in shards
     steps:
       - uses: actions/checkout@v4
         with: { fetch-depth: 0 } # several parts need the commit of the previous release
@@ -51,7 +65,7 @@ jobs:
             target/campaigns
             target/planted-bugs
             target/mutation-score/*/mutants.tsv
-            **/target/surefire-reports
+            target/ci
           if-no-files-found: ignore
       - uses: actions/upload-artifact@v4
         if: ${{ !cancelled() && (matrix.part == 'map' || matrix.part == 'soak') }}
@@ -84,7 +98,9 @@ jobs:
       - name: seeds that no other shard and no other night has
         env:
           SHARD: ${{ matrix.shard }}
-        run: ./binnacle simulate --minutes 60 --seed $(((GITHUB_RUN_NUMBER * 8 + SHARD) * 10000000))
+        run: |
+          seed=$(((GITHUB_RUN_NUMBER * 8 + SHARD) * 10000000))
+          sudo -E env "PATH=$PATH" BINNACLE_MINUTES=60 BINNACLE_SEED=$seed bash .ci/extended simulation
       - uses: actions/upload-artifact@v4
         if: failure()
         with: { name: 'simulation-${{ matrix.shard }}', path: 'seed-*', if-no-files-found: ignore }

@@ -29,6 +29,12 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-ci</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-server</artifactId>
       <scope>test</scope>
     </dependency>

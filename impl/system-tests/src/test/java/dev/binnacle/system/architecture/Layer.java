@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 /** The base packages from the lowest layer up, and the layers that each may use. */
 enum Layer {
+    CI,
     NOTICES,
     CLI,
     LOCAL,
@@ -48,7 +49,7 @@ enum Layer {
         return switch (this) {
             case STORE -> List.of(STATEMACHINE);
             case REPLICATION -> List.of(RAFT, STATEMACHINE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, TRANSPORT);
-            case NOTICES, CLI, LOCAL, RAFT, STATEMACHINE, HISTORY, TLS, DIAGNOSIS -> List.of();
+            case CI, NOTICES, CLI, LOCAL, RAFT, STATEMACHINE, HISTORY, TLS, DIAGNOSIS -> List.of();
             case SPEC -> List.of(CLI, RAFT);
             case REPORTS -> List.of(CLI);
             case CHECKER -> List.of(HISTORY);
