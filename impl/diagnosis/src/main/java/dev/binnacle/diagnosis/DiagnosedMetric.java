@@ -36,6 +36,7 @@ public enum DiagnosedMetric {
     RESOURCE_USED("binnacle_client_resource_used"),
     RESOURCE_LIMIT("binnacle_client_resource_limit"),
     LARGEST_HOLDER("binnacle_client_resource_held"),
+    FOREIGN_REVISION("binnacle_client_foreign_revision"),
     /** The user and the prefix of a holder. They come from a call that needs a login, and are never saved. */
     HOLDER_NAMES("holder_names"),
     BUILD("binnacle_build_info"),

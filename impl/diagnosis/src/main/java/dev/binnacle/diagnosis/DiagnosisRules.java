@@ -31,6 +31,7 @@ public final class DiagnosisRules {
         ClientRules clients = new ClientRules(cluster, isStopped || !ofMembers.isEmpty() || !ofLinks.isEmpty());
         List<ClusterFinding> findings = Stream.of(
                         new SeparateStoreRules(before, after).findings(),
+                        new WaitingRules(cluster, after).findings(),
                         ofQuorum,
                         ofMembers,
                         ofLinks,
@@ -55,7 +56,7 @@ public final class DiagnosisRules {
     /** What keeps the rules from calling the cluster healthy. */
     private static List<String> gaps(ObservedCluster cluster, ClusterFacts facts) {
         List<String> gaps = new ArrayList<>();
-        if (cluster.members().isEmpty()) {
+        if (cluster.members().isEmpty() && facts.readings().stream().noneMatch(DiagnosisRules::waitsForData)) {
             gaps.add(
                     "No endpoint has named the members of its cluster. Where the connection is refused, no member runs: start it with its data dir, and read the end of its log.");
         }
@@ -84,9 +85,7 @@ public final class DiagnosisRules {
             facts.readings().stream()
                     .filter(DiagnosisRules::waitsForData)
                     .forEach(reading -> gaps.add("The member at " + reading.endpoint()
-                            + (reading.samples().has(DiagnosedMetric.WAITING)
-                                    ? " says: " + reading.samples().label(DiagnosedMetric.WAITING, "reason") + "."
-                                    : " has lost its data, and waits for a majority of the others.")));
+                            + " waits, so it shows nothing of its disk and links."));
         }
         return gaps;
     }

@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 
 /** Judges the process, the disk and the progress of each member. Members with the same problem are one finding. */
 record MemberRules(ObservedCluster cluster, LinkRules links) {
+    static final String FOLLOW_THE_MEMBERS =
+            "Follow what the members say. Delete no data dir before you know which member has the data that you want.";
+
     /** Fewer syncs count as if there had been so many, so that one slow sync on an idle disk is no finding. */
     private static final int SYNC_COUNT_MIN = 3;
 
@@ -130,9 +133,7 @@ record MemberRules(ObservedCluster cluster, LinkRules links) {
                         member -> applies.test(member) && !member.explanation().isEmpty()
                                 ? List.of(member.name() + " says: " + member.explanation() + ".")
                                 : List.of())
-                .map(finding -> finding.advising(
-                        "Follow what the members say. Delete no data dir before you know which member has the data that you want.",
-                        ""));
+                .map(finding -> finding.advising(FOLLOW_THE_MEMBERS, ""));
     }
 
     private Optional<ClusterFinding> healing() {

@@ -1,5 +1,7 @@
 package dev.binnacle.replication;
 
+import java.util.Set;
+import java.util.HashSet;
 import dev.binnacle.replication.Steps.FirstStep;
 import dev.binnacle.replication.Steps.Step;
 import dev.binnacle.replication.config.ClusterState;
@@ -12,11 +14,11 @@ import dev.binnacle.replication.lineage.LogPosition;
 import dev.binnacle.replication.membership.InitialData;
 import dev.binnacle.replication.rules.Action;
 import dev.binnacle.replication.rules.Rescue;
-import dev.binnacle.replication.rules.ServingRules.Order;
-import dev.binnacle.replication.rules.ServingRules.Stake;
+import dev.binnacle.replication.rules.Intent;
+import dev.binnacle.replication.rules.MemberState;
 import dev.binnacle.replication.runtime.Clock;
 import dev.binnacle.replication.runtime.Worker;
-import dev.binnacle.replication.serving.Own;
+import dev.binnacle.replication.serving.LocalFacts;
 import dev.binnacle.replication.serving.Situation;
 import dev.binnacle.replication.serving.Survey;
 import dev.binnacle.replication.serving.Verdict;
@@ -33,9 +35,7 @@ import dev.binnacle.statemachine.storage.ReopeningNeededException;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -53,19 +53,12 @@ import org.slf4j.event.Level;
  */
 public final class Member<D extends DurableState> {
     private static final Logger LOG = LoggerFactory.getLogger(Member.class);
-    private static final Duration PUBLISH_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration NAME_TIMEOUT = Duration.ofSeconds(30);
 
     /** A healing that the leader grants within this time needs no advice in the log. */
     private static final Duration QUIET_HEALING = Duration.ofSeconds(5);
 
-    /** Former peers that run call every 100 ms. The rest of the start of a process takes longer than this. */
-    private static final Duration LISTENING = Duration.ofMillis(150);
-
-    /** Only opening the files shows whether damage inside them has passed. Each time, the delay doubles. */
-    private static final Duration REOPEN_DELAY_MIN = Duration.ofSeconds(10);
-
-    private static final Duration REOPEN_DELAY_MAX = Duration.ofHours(1);
+    private static final int WARNING_COUNT_MAX = 16;
 
     private final ReplicaConfig config;
     private final ReplicaEnvironment<D> environment;
@@ -78,22 +71,42 @@ public final class Member<D extends DurableState> {
     private final PeerAddresses addresses;
     private final Steps steps;
     private final WaitingPorts ports;
+    private final FileWatch fileWatch;
     private final Callers callers = new Callers();
     private final CompletableFuture<Termination> termination = new CompletableFuture<>();
 
     // owned by the worker
-    private @Nullable MemberRun run;
-    private @Nullable Survey survey;
-    private FirstStep onServe = () -> {}; // the next step of a run, which needs a verdict
+    private final Set<String> warnings = new HashSet<>();
+    private Phase phase = Phase.Idle.OPENING;
+    private Recovery recovery;
+    private @Nullable DataLostException conflict; // why the survivor would lose data if it followed the others
     private CompletionStage<?> closed = CompletableFuture.completedFuture(null); // all that it has left
     private long leftNs;
-    private long runningId; // of the data dir of the newest run; 0 if there was none
-    private Duration reopenDelay = REOPEN_DELAY_MIN;
-    private boolean isFollowing; // while this survivor runs with the data that is still to be rescued
-    private @Nullable DataLostException conflict; // why that would cost it data
-    private boolean isForceDue;
     private boolean hasStarted;
-    private boolean hasEnded;
+
+    /** What the member does now. */
+    private sealed interface Phase {
+        enum Idle implements Phase {
+            /** It closes, reads or changes its files. */
+            OPENING,
+            ENDED
+        }
+
+        /** It does not run, and asks its peers. */
+        record Asking(Survey survey) implements Phase {}
+
+        /** Its survey has a first round only when the member has reason to ask. */
+        record Running(MemberRun run, RunStart start, Survey survey) implements Phase {}
+    }
+
+    /** How far the recovery is that the flags ask for. It outlasts the phases. */
+    private enum Recovery {
+        NONE,
+        /** {@code --force-new-cluster} has neither acted nor been ignored yet. */
+        FORCE_DUE,
+        /** This survivor runs with the data that is still to be rescued. */
+        FOLLOWING
+    }
 
     /** Called on the member's worker. */
     public interface Listener {
@@ -103,6 +116,9 @@ public final class Member<D extends DurableState> {
          * @param isRejoining whether the member has data, and the other members can serve without it
          */
         default void onStarted(boolean isRejoining) {}
+
+        /** The start is over, but the member is empty, and accepts no calls before its cluster has had a leader. */
+        default void onAwaitingFirstLeader() {}
 
         /** The member accepts calls. */
         default void onReady() {}
@@ -120,10 +136,11 @@ public final class Member<D extends DurableState> {
         this.opener = new StorageOpener<>(config, environment.files(), environment.random(), clock::wallTimeMs);
         this.data = environment.initialData();
         this.addresses = environment.network().addresses();
-        this.isForceDue = config.storage().forcesNewCluster();
+        this.recovery = config.storage().forcesNewCluster() ? Recovery.FORCE_DUE : Recovery.NONE;
         Consumer<Throwable> onFailure = failure -> healOrEnd(Termination.ofStart(failure), false);
-        this.steps = new Steps(worker, clock, () -> run != null, opener::explain, onFailure);
-        this.ports = new WaitingPorts(application, environment);
+        this.steps = new Steps(worker, clock, () -> phase instanceof Phase.Running, opener::explain, onFailure);
+        this.ports = new WaitingPorts(application, environment, callers);
+        this.fileWatch = new FileWatch(opener, steps, clock, this::openAgain);
     }
 
     /** Returns at once. If the member cannot start, {@link #termination} says why. */
@@ -155,18 +172,19 @@ public final class Member<D extends DurableState> {
      * @param isGraceful whether a running member transfers leadership first, and lets its calls end
      */
     private CompletionStage<?> leave(boolean isGraceful) {
-        MemberRun left = run;
-        run = null;
+        Phase left = phase;
+        phase = Phase.Idle.OPENING;
         leftNs = clock.nowNs();
         steps.cancel();
-        if (survey != null) {
-            survey.close();
-            survey = null;
+        switch (left) {
+            case Phase.Asking asking -> asking.survey.close();
+            case Phase.Running running -> running.survey.close();
+            case Phase.Idle _ -> {}
         }
         CompletionStage<?> waiting = ports.close();
         closed = closed.thenCompose(done -> waiting)
                 .thenCompose(
-                        done -> left == null ? CompletableFuture.completedFuture(null) : left.stop(worker, isGraceful));
+                        done -> left instanceof Phase.Running running ? running.run.stop(worker, isGraceful) : CompletableFuture.completedFuture(null));
         return closed;
     }
 
@@ -182,7 +200,7 @@ public final class Member<D extends DurableState> {
 
     private void checkForce() throws IOException, StartException {
         opener.setForcesNewCluster(false);
-        if (!isForceDue) {
+        if (recovery != Recovery.FORCE_DUE) {
             open();
             return;
         }
@@ -221,9 +239,9 @@ public final class Member<D extends DurableState> {
             run(storage);
         } else if (!rescue.isOutdated(storage.dataDir().restoredAtMs(), storage.term(), clock.wallTimeMs())) {
             LOG.info("--initial-restore has no effect, because this data was restored after the time that it names");
-            isFollowing = false;
+            recovery = Recovery.NONE;
             run(storage);
-        } else if (isFollowing) {
+        } else if (recovery == Recovery.FOLLOWING) {
             run(storage);
         } else {
             LogPosition position = positionOf(
@@ -239,59 +257,51 @@ public final class Member<D extends DurableState> {
         awaitName(found, clock.nowNs(), own -> decide(Situation.withoutEntries(own)));
     }
 
-    private void awaitName(ReplicaConfig flags, long sinceNs, Step<Own> next) throws IOException, StartException {
-        Own own = own(flags, opener.read());
+    private void awaitName(ReplicaConfig flags, long sinceNs, Step<LocalFacts> next) throws IOException, StartException {
+        LocalFacts own = own(flags, opener.read());
         Optional<String> missing = own.missingName(clock.nowNs() - sinceNs >= NAME_TIMEOUT.toNanos());
         if (missing.isPresent()) {
-            ports.tell(missing.get(), Level.WARN);
+            ports.tell(missing.get(), Level.WARN, own.answerOnHold(null));
             steps.soon(() -> awaitName(flags, sinceNs, next));
         } else {
             next.run(own);
         }
     }
 
-    private Own own(ReplicaConfig flags, Findings files) {
-        return new Own(flags, files, addresses, data, clock);
+    private LocalFacts own(ReplicaConfig flags, Findings files) {
+        return new LocalFacts(flags, files, addresses, data, clock);
     }
 
     // ---- from a situation to an action
 
     /** For a member that does not run. */
     private void decide(Situation situation) {
-        watchFiles(situation, situation.own().files, clock.nowNs() + reopenDelay.toNanos());
-        survey(() -> situation).beginRound();
+        Survey survey = survey(() -> situation);
+        phase = new Phase.Asking(survey);
+        fileWatch.begin(situation, survey);
+        survey.beginRound();
     }
 
-    /** A majority runs, so a flag has no effect for now. Or the majority that a lone member has waited for is gone. */
+    /** A majority runs, so a flag has no effect for now. Or the store beside which the member has waited is gone. */
     private void serveWithFiles(Verdict verdict) {
-        if (verdict.situation().order() == Order.FORCE) {
+        Intent intent = verdict.situation().intent();
+        if (intent == Intent.FORCE) {
             LOG.warn("{}", verdict.explanation());
         }
-        isForceDue = false;
-        isFollowing = verdict.situation().order() == Order.SURVIVE;
+        recovery = intent == Intent.SURVIVE ? Recovery.FOLLOWING : Recovery.NONE;
         openAgain();
     }
 
     private Survey survey(Supplier<Situation> situation) {
         Consumer<Verdict> actor = verdict -> steps.attempt(() -> act(verdict));
-        survey = new Survey(situation, callers, environment.network()::openPeerClient, worker, actor);
-        return survey;
+        return new Survey(situation, callers, environment.network()::openPeerClient, worker, actor);
     }
 
     private void act(Verdict verdict) throws IOException, StartException {
         Situation situation = verdict.situation();
         switch (verdict.action()) {
-            case SERVE, DISMISS -> {
-                if (run == null) {
-                    serveWithFiles(verdict);
-                    return;
-                }
-                run.gate.dismiss(verdict.dismissedIds());
-                FirstStep next = onServe;
-                onServe = () -> {};
-                next.run();
-            }
-            case WAIT, YIELD -> await(verdict);
+            case SERVE, WARN -> serve(verdict);
+            case WAIT -> await(verdict);
             case FOUND, JOIN -> begin(verdict);
             case HEAL -> askForData(verdict);
             case SET_ASIDE -> setAside(verdict);
@@ -307,7 +317,7 @@ public final class Member<D extends DurableState> {
                 });
             case REOPEN -> {
                 LOG.warn("the members that it has relied on have changed or are off, so this member begins again");
-                isFollowing &= situation.hasLost();
+                recovery = situation.state() == MemberState.FOLLOWING ? Recovery.NONE : recovery;
                 callers.add(verdict.witnesses());
                 openAgain();
             }
@@ -322,32 +332,39 @@ public final class Member<D extends DurableState> {
         }
     }
 
-    private void await(Verdict verdict) throws StartException {
-        if (run == null) {
-            ports.answerPeers(verdict, callers);
-            ports.tell(verdict.explanation(), verdict.action() == Action.WAIT ? Level.WARN : Level.ERROR);
-
-            return;
+    private void serve(Verdict verdict) throws IOException, StartException {
+        if (verdict.action() == Action.WARN && warnings.size() < WARNING_COUNT_MAX && warnings.add(verdict.explanation())) {
+            LOG.warn("{}", verdict.explanation());
         }
-        leaveFor(() -> {
-            if (verdict.action() == Action.YIELD) {
-                opener.note(Note.DOUBTED, "yes");
-            }
-            ports.tell(verdict.explanation(), Level.ERROR);
-            callers.add(verdict.witnesses());
-            decide(verdict.situation());
-        });
+        if (phase instanceof Phase.Running running) {
+            running.start.onPermission();
+        } else {
+            serveWithFiles(verdict);
+        }
+    }
+
+    /** A member that runs stops first. Its situation is that after the last write. */
+    private void await(Verdict verdict) throws StartException {
+        Level level = verdict.isBesideOtherStore() ? Level.ERROR : Level.WARN;
+        if (phase instanceof Phase.Running running) {
+            leaveFor(() -> {
+                ports.tell(verdict.explanation(), level, verdict.answerToPeers());
+                callers.add(verdict.witnesses());
+                decide(running.survey.situation());
+            });
+        } else {
+            ports.tell(verdict.explanation(), level, verdict.answerToPeers());
+        }
     }
 
     private void begin(Verdict verdict) throws StartException {
         InitialState state = verdict.state();
         if (verdict.restores()) {
-            ports.answerPeers(verdict, callers);
-            ports.tell(verdict.explanation(), Level.WARN);
+            ports.tell(verdict.explanation(), Level.WARN, verdict.answerToPeers());
             if (verdict.restore()) {
                 leaveFor(this::open);
             }
-        } else if (verdict.situation().stake() == Stake.REMOVED) {
+        } else if (verdict.situation().state() == MemberState.REMOVED) {
             LOG.info("this member was added again; it sets its former files aside, and joins under its new id");
             leaveFor(() -> run(opener.replace(state, 0)));
         } else {
@@ -356,15 +373,14 @@ public final class Member<D extends DurableState> {
         }
     }
 
-    /** A lone member stops first, so that no client can write any more, and keeps a write that has come just before. */
+    /** A member stops first, so that no client can write any more, and keeps a write that has come just before. */
     private void setAside(Verdict verdict) {
-        MemberRun lone = run;
         callers.add(verdict.witnesses());
         leaveFor(() -> {
-            if (lone == null) {
+            if (verdict.situation().awaitsRescue()) {
                 data.setAsideForRescue();
                 leaveFor(this::open);
-            } else if (lone.admission.hasWrites()) {
+            } else if (opener.open().filter(storage -> positionOf(storage, false).lastWriteIndex() > 0).isPresent()) {
                 openAgain();
             } else {
                 startEmpty(verdict.explanation());
@@ -378,95 +394,44 @@ public final class Member<D extends DurableState> {
         openAgain();
     }
 
-    /** A volume may be mounted late or come back, and an operator may restore or empty the data dir meanwhile. */
-    private void watchFiles(Situation situation, Findings before, long reopenNs) {
-        DataLostException loss = situation.hasLost() ? situation.loss() : null;
-        // The other members object to the data dir of the last run, or to an empty one.
-        long formerId = loss == null || loss.isOfFiles() || runningId == 0
-                ? situation.own().files.id()
-                : runningId;
-        steps.soon(() -> {
-            Findings now = opener.look();
-            boolean mayBeBack = loss != null && loss.isOfFiles();
-            // Opening the files ends the survey. A generation that the leader is about to grant would be lost.
-            boolean isAwaited = survey != null && survey.awaitsGeneration(reopenNs);
-            boolean isDue = loss != null && clock.nowNs() - reopenNs >= 0 && !isAwaited;
-            boolean isUsable = loss == null ? now.action(false) != Action.TRY_AGAIN : now.canStart();
-            if (isUsable && (now.id() != formerId || (mayBeBack && (isDue || !now.equals(before))))) {
-                LOG.info("the files of this member may be usable again, so it opens them");
-                reopenDelay = Collections.min(List.of(reopenDelay.multipliedBy(isDue ? 2 : 1), REOPEN_DELAY_MAX));
-                openAgain();
-            } else {
-                watchFiles(situation, now, reopenNs);
-            }
-        });
-    }
-
     // ---- a run
 
     private void run(MemberStorage<D> found) throws IOException, StartException {
+        boolean isFollowing = recovery == Recovery.FOLLOWING;
         // A term from the clock would date the data of a following survivor after the order, and so end its rescue.
         long term = found.backend().needsUnusedTerm() && !isFollowing ? RestoreClock.termAt(clock.wallTimeMs()) : 0;
         MemberStorage<D> storage = opener.prepareRun(found, isFollowing ? 0 : data.rescuedAtMs(), term);
-        isForceDue = false; // in a later run, the flag would remove the members added since
+        recovery = isFollowing ? recovery : Recovery.NONE; // in a later run, a force would remove the members added since
         opener.setForcesNewCluster(false);
-        runningId = storage.dataDir().id();
-        MemberRun started = MemberRun.assemble(config, environment, application, storage);
-        run = started;
-        steps.then(started.failure(), this::onNodeFailure);
-        Own own = own(config, Findings.of(storage.dataDir(), storage.identity()));
-        Supplier<Situation> lone = isFollowing ? null : started.asLoneMember(own, storage, callers);
-        onServe = () -> steps.then(started.prepare(), done -> steps.then(started.connect(), any -> lead(started)));
-        act(Verdict.ofFiles(lone == null ? Situation.of(own, Stake.SHARED) : lone.get()));
+        fileWatch.onRun(storage.dataDir().id());
+        MemberRun run = MemberRun.assemble(config, environment, application, storage);
+        LocalFacts own = own(config, Findings.of(storage.dataDir(), storage.identity()));
+        Survey survey = survey(isFollowing ? () -> Situation.of(own, MemberState.FOLLOWING) : run.situation(own, storage, callers));
+        RunStart start = new RunStart(run, steps, worker, listener, this::onStarted);
+        phase = new Phase.Running(run, start, survey);
+        steps.then(run.failure(), this::onNodeFailure);
         if (isFollowing) {
-            started.keepClientWrites();
+            run.keepClientWrites();
             LOG.warn("the other members still serve, so this survivor runs with them until they have"
                     + " --initial-restore too, or have stopped");
-            survey(() -> Situation.of(own, Stake.FOLLOWING)).beginRound();
-        } else if (lone != null && run != null) {
-            survey(lone);
-        }
-    }
-
-    /** The peer port is open by now. So of two lone members that start together, at least one finds the other. */
-    private void lead(MemberRun started) throws IOException, StartException {
-        CompletableFuture<?> listened = worker.sleep(survey == null ? Duration.ZERO : LISTENING);
-        unlessRivalled(() -> {
-            started.start();
-            if (!hasStarted) {
-                hasStarted = true;
-                listener.onStarted(started.isRejoining());
-            }
-            var published = listened.thenCompose(done -> worker.await(started.ready(), PUBLISH_TIMEOUT));
-            steps.then(published, isPublished -> serve(started, isPublished));
-        });
-    }
-
-    /**
-     * A member without a leader accepts calls after some seconds, too: serializable reads and snapshots need no quorum.
-     * One that has still to receive the data of its cluster does not.
-     */
-    private void serve(MemberRun started, boolean isPublished) {
-        if (!isPublished && !started.isHealing()) {
-            LOG.warn("timed out waiting for the cluster: until it has a leader, this member serves only serializable"
-                    + " reads and snapshots");
-        }
-        var ready = started.mayServeWithoutLeader() ? CompletableFuture.completedFuture(true) : started.ready();
-        FirstStep accept = () -> {
-            started.acceptCalls();
-            LOG.info("ready to serve client requests");
-            listener.onReady();
-        };
-        steps.then(ready, done -> unlessRivalled(accept));
-    }
-
-    /** A lone member needs a round that begins now. */
-    private void unlessRivalled(FirstStep next) throws IOException, StartException {
-        if (survey == null || isFollowing) {
-            next.run();
-        } else {
-            onServe = next;
+            start.onPermission();
             survey.beginRound();
+            return;
+        } else if (survey.situation().isLone()) {
+            start.heed(survey);
+        } else {
+            steps.then(run.firstRefusal(), _ -> {
+                start.heed(survey);
+                survey.beginRound();
+            });
+        }
+        act(Verdict.ofFiles(survey.situation()));
+    }
+
+    private void onStarted(boolean isRejoining) {
+        if (!hasStarted) {
+            hasStarted = true;
+            listener.onStarted(isRejoining);
         }
     }
 
@@ -476,11 +441,11 @@ public final class Member<D extends DurableState> {
         if (reason.cause() instanceof ReopeningNeededException) {
             LOG.warn("{}", reason.reason());
             openAgain();
-        } else if (reason.isRemoval() && isFollowing) {
+        } else if (reason.isRemoval() && recovery == Recovery.FOLLOWING) {
             stopFollowing(new DataLostException("the other members have removed it from their cluster"));
         } else if (reason.isRemoval() && config.cluster().state() == ClusterState.AUTO) {
             // A supervisor would only start it again, so it waits until it is added again.
-            steps.then(leave(true), done -> decide(Situation.of(own(config, opener.read()), Stake.REMOVED)));
+            steps.then(leave(true), done -> decide(Situation.of(own(config, opener.read()), MemberState.REMOVED)));
         } else {
             healOrEnd(reason, true);
         }
@@ -490,7 +455,7 @@ public final class Member<D extends DurableState> {
         DataLostException loss = DataLostException.of(reason.cause()).orElse(null);
         if (loss == null) {
             end(reason, isGraceful);
-        } else if (isFollowing && run != null) {
+        } else if (recovery == Recovery.FOLLOWING && phase instanceof Phase.Running) {
             stopFollowing(loss);
         } else {
             leaveFor(() -> heal(loss));
@@ -498,7 +463,7 @@ public final class Member<D extends DurableState> {
     }
 
     private void stopFollowing(DataLostException loss) {
-        isFollowing = false;
+        recovery = Recovery.NONE;
         conflict = loss;
         openAgain();
     }
@@ -507,7 +472,7 @@ public final class Member<D extends DurableState> {
         if (loss.action() == Action.SET_ASIDE) {
             startEmpty(String.valueOf(loss.getMessage()));
         } else if (loss.action() == Action.STOP) {
-            ports.tell(String.valueOf(loss.getMessage()), Level.ERROR);
+            ports.tell(String.valueOf(loss.getMessage()), Level.ERROR, own(config, opener.read()).answerOnHold(null));
         } else {
             Situation lost = Situation.lost(own(config, opener.read()), loss);
             if (Verdict.ofFiles(lost).action() == Action.HEAL) {
@@ -522,9 +487,10 @@ public final class Member<D extends DurableState> {
         if (!verdict.situation().hasLost()) {
             throw new DataLostException(Action.HEAL, verdict.explanation(), List.of(verdict.witness()));
         }
-        ports.tell(verdict.explanation(), clock.nowNs() - leftNs < QUIET_HEALING.toNanos() ? Level.DEBUG : Level.ERROR);
+        Level level = clock.nowNs() - leftNs < QUIET_HEALING.toNanos() ? Level.DEBUG : Level.ERROR;
+        ports.tell(verdict.explanation(), level, verdict.answerToPeers());
         long lostId = verdict.situation().own().files.id();
-        Objects.requireNonNull(survey)
+        ((Phase.Asking) phase).survey
                 .askForGeneration(verdict, (state, generation) -> leaveFor(() -> replace(lostId, state, generation)));
     }
 
@@ -534,18 +500,19 @@ public final class Member<D extends DurableState> {
         if (now.id() != lostId && now.canStart()) {
             openAgain();
         } else {
-            reopenDelay = REOPEN_DELAY_MIN;
+            fileWatch.onReplacement();
             steps.attempt(() -> run(opener.replace(state, generation)));
         }
     }
 
     private void end(Termination reason, boolean isGraceful) {
-        if (hasEnded) {
+        if (phase == Phase.Idle.ENDED) {
             return;
         }
-        hasEnded = true;
         reason.logTo(LOG);
-        var _ = leave(isGraceful).whenComplete((done, failure) -> {
+        CompletionStage<?> left = leave(isGraceful);
+        phase = Phase.Idle.ENDED;
+        var _ = left.whenComplete((done, failure) -> {
             if (failure != null) {
                 LOG.error("cannot stop in order", failure);
             }

@@ -1,5 +1,6 @@
 package dev.binnacle.replication;
 
+import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.replication.apply.ApplyAgent;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
@@ -13,14 +14,14 @@ import dev.binnacle.replication.healing.PeriodicLogCheck;
 import dev.binnacle.replication.leadership.Leadership;
 import dev.binnacle.replication.membership.MemberList;
 import dev.binnacle.replication.membership.MembershipRequests;
-import dev.binnacle.replication.rules.ServingRules.Stake;
+import dev.binnacle.replication.rules.MemberState;
 import dev.binnacle.replication.runtime.AgentRunner;
 import dev.binnacle.replication.runtime.EventLoopAgentRunner;
 import dev.binnacle.replication.runtime.Worker;
-import dev.binnacle.replication.serving.Own;
+import dev.binnacle.replication.serving.LocalFacts;
 import dev.binnacle.replication.serving.Situation;
 import dev.binnacle.replication.snapshot.SnapshotWorker;
-import dev.binnacle.replication.storage.DataDirRecord.Note;
+import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.MemberFiles.Part;
 import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.statemachine.members.ClusterMember;
@@ -47,13 +48,14 @@ final class MemberRun {
     private final ReplicaEnvironment<?> environment;
     private final MemberStorage<?> storage;
     private final CompletableFuture<Termination> failure = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> firstRefusal = new CompletableFuture<>();
     private final List<Worker> workers;
     private final RunAssembly<?> parts;
     private final ReplicaContext<?> context;
     private final long lastWriteIndex; // of a client, in the log at the start
 
-    final PeerAdmission admission;
-    final PeerGate gate;
+    private final PeerAdmission admission;
+    private final PeerGate gate;
     private final PeriodicLogCheck logCheck;
     private final SnapshotWorker snapshots;
     private final Leadership leadership;
@@ -90,6 +92,7 @@ final class MemberRun {
 
         RecoveredLog recovered = storage.recovered();
         this.lastWriteIndex = ClientWrites.lastIndexIn(recovered.entries(), instance.machine());
+        admission.followOrder(storage, lastWriteIndex, context.applier(), fileWorker);
         context.wal().metrics().resetEnd(recovered.termAt(recovered.lastIndex()), recovered.lastIndex());
 
         // Each feature registers itself. Observers of the applied entries are called in this order.
@@ -149,38 +152,42 @@ final class MemberRun {
     }
 
     /**
-     * Returns null unless this member is alone in its cluster, and has never met a peer. The result is thread-safe.
+     * What the member has at each moment of this run. It tells {@code callers} whom to ask: a lone member those that
+     * call it, and any other those that refuse it. The result is thread-safe.
      *
      * @param opened as {@link #assemble} has got it
      */
-    @Nullable
-    Supplier<Situation> asLoneMember(Own own, MemberStorage<?> opened, Callers callers) {
+    Supplier<Situation> situation(LocalFacts atStart, MemberStorage<?> opened, Callers callers) {
         MemberTable table = opened.tableAfterLog();
         boolean isOnlyMember = table.members().size() == 1 && table.find(context.memberId()) != null;
-        if (!isOnlyMember || !opened.dataDir().peers().isEmpty()) {
-            return null;
-        }
-        ApplyAgent<?> applier = context.applier();
         long lastIndex = opened.recovered().lastIndex();
-        boolean wasUnused = opened.lastRemovalIndex() > lastWriteIndex
-                || (opened.dataDir().has(Note.RESCUED) && lastWriteIndex == 0);
-        if (wasUnused) {
-            applier.watchForClientWriteAfter(lastIndex);
-        }
         Supplier<Situation> situation = () -> {
+            LocalFacts own = atStart.with(Findings.of(admission.record(), storage.identity()));
             // Until the log is applied, the database may still list members that the log removes.
-            boolean hasGrown = applier.appliedIndex() > lastIndex && members().size() != 1;
-            return hasGrown || !admission.record().peers().isEmpty()
-                    ? Situation.of(own, Stake.SHARED)
-                    : Situation.alone(
-                            own,
-                            gate.position(),
-                            table,
-                            admission.hasWrites(),
-                            wasUnused && !applier.hasNewClientWrite());
+            boolean isApplied = context.applier().appliedIndex() > lastIndex;
+            MemberTable now = isApplied ? context.applier().applied().table() : table;
+            return isOnlyMember && now.members().size() == 1 && admission.record().peers().isEmpty()
+                    ? Situation.lone(own, gate.position(), table)
+                    : Situation.withPeers(own, gate.position(), now, isCatchingUp(now));
         };
-        gate.reportCallers(callers, () -> situation.get().stake() != Stake.ORDERED);
+        if (situation.get().isLone() ) {
+            gate.reportCallers(callers, () -> situation.get().state() != MemberState.ORDER_UNCONFIRMED);
+        }
+        gate.reportRefusals(urls -> {
+            callers.add(urls);
+            firstRefusal.complete(true);
+        });
         return situation;
+    }
+
+    private boolean isCatchingUp(MemberTable table) {
+        ClusterMember self = table.find(context.memberId());
+        return self == null || self.isNewlyAdded() || isHealing();
+    }
+
+    /** Completes when a peer has refused this member, so that another store may run at its URL. */
+    CompletionStage<?> firstRefusal() {
+        return firstRefusal;
     }
 
     CompletionStage<?> prepare() {
@@ -224,6 +231,12 @@ final class MemberRun {
                 && !context.condition().isHealing()
                 && context.lineage().disputes().isEmpty()
                 && service.mayServeBeforeReady();
+    }
+
+    /** A store that began empty, and has never had a leader, would only show that it is empty. */
+    boolean hasAnythingToShow() {
+        ClusterMember self = ClusterMember.find(members(), context.memberId());
+        return storage.dataDir().origin() != Origin.EMPTY || admission.hasWrites() || (self != null && self.hasStarted());
     }
 
     /** Whether this member has started with data, in a cluster whose other members can serve without it. */

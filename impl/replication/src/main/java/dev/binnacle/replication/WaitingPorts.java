@@ -1,14 +1,13 @@
 package dev.binnacle.replication;
 
+import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.healing.Callers;
-import dev.binnacle.replication.peer.EmptyMemberHandler;
+import dev.binnacle.replication.peer.WaitingMemberHandler;
 import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
-import dev.binnacle.replication.serving.Verdict;
 import dev.binnacle.transport.Transport;
 import dev.binnacle.wal.format.WalIdentity;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +22,9 @@ final class WaitingPorts {
 
     private final Application<?> application;
     private final ReplicaEnvironment<?> environment;
+    private final Callers callers;
     private volatile String status = "";
-    private volatile Sender answer = Sender.UNKNOWN;
+    private volatile ClusterMembers answer = ClusterMembers.ofEmptyMember(Sender.UNKNOWN);
 
     // owned by the worker of the member
     private @Nullable ClientPort clientPort;
@@ -32,13 +32,19 @@ final class WaitingPorts {
     private String logged = "";
     private long loggedNs;
 
-    WaitingPorts(Application<?> application, ReplicaEnvironment<?> environment) {
+    WaitingPorts(Application<?> application, ReplicaEnvironment<?> environment, Callers callers) {
+        this.callers = callers;
         this.application = application;
         this.environment = environment;
     }
 
-    /** Health checks, metrics and the log show the same words. */
-    void tell(String explanation, Level level) throws StartException {
+    /** Health checks, metrics and the log show the same words. Peers get the answer, so that none takes it for off. */
+    void tell(String explanation, Level level, ClusterMembers answerToPeers) throws StartException {
+        answer = answerToPeers;
+        if (peerPort == null) {
+            var handler = new WaitingMemberHandler(() -> answer, callers);
+            peerPort = environment.network().openPeerPort(new WalIdentity(0, 0), handler);
+        }
         status = explanation.replaceAll("[\"\\\\\\p{Cntrl}]", " "); // it quotes flags and errors, and goes into JSON
         if (clientPort == null) {
             clientPort = application.openWaitingPort(() -> status);
@@ -48,15 +54,6 @@ final class WaitingPorts {
             logged = explanation;
             loggedNs = nowNs;
             LOG.atLevel(level).log("{}", explanation);
-        }
-    }
-
-    void answerPeers(Verdict verdict, Callers callers) throws StartException {
-        Optional<Sender> next = verdict.answerToPeers();
-        answer = next.orElse(answer);
-        if (next.isPresent() && peerPort == null) {
-            var handler = new EmptyMemberHandler(() -> answer, callers);
-            peerPort = environment.network().openPeerPort(new WalIdentity(0, 0), handler);
         }
     }
 

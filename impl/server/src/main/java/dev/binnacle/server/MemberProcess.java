@@ -134,6 +134,11 @@ public final class MemberProcess {
             }
 
             @Override
+            public void onAwaitingFirstLeader() {
+                SystemdNotifier.notifyReady(); // so that a script can start the founders one after the other
+            }
+
+            @Override
             public void onReady() {
                 reportReady(config);
             }

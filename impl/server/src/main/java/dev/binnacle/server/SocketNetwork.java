@@ -10,7 +10,7 @@ import dev.binnacle.node.Network;
 import dev.binnacle.replication.ClientPort;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
-import dev.binnacle.replication.peer.EmptyMemberHandler;
+import dev.binnacle.replication.peer.WaitingMemberHandler;
 import dev.binnacle.replication.peer.PeerReleases;
 import dev.binnacle.server.discovery.ClusterDiscovery;
 import dev.binnacle.transport.PeerHandler;
@@ -76,7 +76,7 @@ final class SocketNetwork implements Network {
     public Transport openPeerClient() {
 
         try {
-            return PeerTransport.start(transportConfig(0, 0, List.of()), EmptyMemberHandler.NONE);
+            return PeerTransport.start(transportConfig(0, 0, List.of()), WaitingMemberHandler.NONE);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot connect to the existing cluster: " + e.getMessage(), e);
         }

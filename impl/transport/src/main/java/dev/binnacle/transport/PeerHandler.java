@@ -37,11 +37,6 @@ public interface PeerHandler {
     /** Returns whether to accept connections of a member: false tells it that it was removed from the cluster. */
     boolean acceptsMember(long memberId);
 
-    /** Whether that member is told that it was removed, although it may have the id of another cluster. */
-    default boolean dismisses(long memberId) {
-        return false;
-    }
-
     /** Called whenever a member of any cluster opens a connection, before that is accepted or refused. */
     default void onCall(byte[] introduction) {}
 

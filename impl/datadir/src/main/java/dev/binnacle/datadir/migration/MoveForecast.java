@@ -7,7 +7,7 @@ import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.lineage.Lineage;
 import dev.binnacle.replication.lineage.LogPosition;
 import dev.binnacle.replication.membership.InitialData;
-import dev.binnacle.replication.serving.Own;
+import dev.binnacle.replication.serving.LocalFacts;
 import dev.binnacle.replication.serving.Situation;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataDirRecord.Origin;
@@ -190,10 +190,10 @@ public final class MoveForecast {
         var record = DataDirRecord.create(
                 new SplittableRandom(0), 0, isOrdered ? Origin.RESTORED : Origin.EARLIER, List.of());
         Findings files = Findings.of(record, data.identity());
-        var own = new Own(config.replica(), files, PeerAddresses.SYSTEM, InitialData.NONE, new SystemClock());
+        var own = new LocalFacts(config.replica(), files, PeerAddresses.SYSTEM, InitialData.NONE, new SystemClock());
         var table = new MemberTable(data.members(), data.log().applied().removed());
-        situation =
-                Optional.of(Situation.alone(own, new LogPosition(0, 0, Lineage.UNKNOWN, 0), table, hasWrites, false));
+        var position = new LogPosition(0, 0, Lineage.UNKNOWN, hasWrites ? 1 : 0);
+        situation = Optional.of(Situation.lone(own, position, table));
     }
 
     private void describe(Alarm alarm) {
@@ -216,6 +216,11 @@ public final class MoveForecast {
         }
         if (data.log().applied().removed().contains(data.identity().memberId())) {
             obstacles.add("this member was removed from its cluster; move the other members");
+        }
+        if (data.isUnusedRestore()) {
+            warnings.add("clients: this data was restored, so its first leader raises the revision by the clock, unless"
+                    + " etcdutl had a --bump-revision below 1,000,000,000. The earlier revisions then count as"
+                    + " compacted; to keep them, let etcd serve this data once before the move");
         }
         if (data.isUnusedRestore() && data.members().size() > 1) {
             facts.add("note: this member was restored, and has had no leader since. If the other members have had one,"

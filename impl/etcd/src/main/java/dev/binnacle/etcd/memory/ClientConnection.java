@@ -9,6 +9,7 @@ public final class ClientConnection {
     private final UsualRequest usualCall = new UsualRequest();
     private final UsualRequest usualWatch = new UsualRequest();
     private volatile boolean isClosed;
+    private volatile boolean hasForeignRevision;
 
     /** All calls of this connection are abandoned from now on, including those that have yet to begin. */
     public void markClosed() {
@@ -17,6 +18,15 @@ public final class ClientConnection {
 
     boolean isClosed() {
         return isClosed;
+    }
+
+    /** The client has watched from a revision of another history of this store. */
+    public void markForeignRevision() {
+        hasForeignRevision = true;
+    }
+
+    public boolean hasForeignRevision() {
+        return hasForeignRevision;
     }
 
     public UsualRequest usualCall() {

@@ -48,6 +48,7 @@ public final class ClientUsage {
             .build();
 
     private static final Logger LOG = LoggerFactory.getLogger(ClientUsage.class);
+    private static final int FOREIGN_CLIENT_COUNT_MAX = 16;
     private static final String RESOURCE = "resource";
     private static final String CONNECTIONS = "connections";
     private static final long WARNING_INTERVAL_NS = TimeUnit.MINUTES.toNanos(1);
@@ -111,6 +112,17 @@ public final class ClientUsage {
                     gauge.call((double) holder.amount, holder.resource.name, holder.address);
                     warnIfLarge(holder);
                 }))
+                .register(registry);
+        GaugeWithCallback.builder()
+                .name("binnacle_client_foreign_revision")
+                .help("Exists while a client is connected that has watched from a revision of another history.")
+                .labelNames("address")
+                .callback(gauge -> limiter.openConnections().stream()
+                        .filter(channel -> ClientConnections.of(channel).hasForeignRevision())
+                        .map(ClientConnections::addressOf)
+                        .distinct()
+                        .limit(FOREIGN_CLIENT_COUNT_MAX)
+                        .forEach(address -> gauge.call(1, address)))
                 .register(registry);
         CounterWithCallback.builder()
                 .name("binnacle_client_refusals_total")

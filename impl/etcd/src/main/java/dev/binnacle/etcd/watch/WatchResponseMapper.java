@@ -31,6 +31,9 @@ public final class WatchResponseMapper {
     private static final String OVERSIZED =
             "etcdserver: the list of the events of this revision is too large for the member's heap;"
                     + " watch from the next revision, or without prev_kv";
+    private static final String FOREIGN =
+            "etcdserver: this store will not reach the start revision of the watch, which is from before a restore was"
+                    + " undone, or from another cluster; read the keys again";
 
     private final ResponseMapper responseMapper;
     private final int fragmentBytesMax;
@@ -58,6 +61,8 @@ public final class WatchResponseMapper {
                             "cancelled a watch: the positions of its events in revision {} take more than a quarter of the heap (raise -Xmx in BINNACLE_JAVA_OPTS)",
                             canceled.compactRevision() - 1);
                     message.setCancelReason(OVERSIZED);
+                } else if (canceled.isForeign()) {
+                    message.setCancelReason(FOREIGN);
                 }
             }
             case Events _, LargeEvents _, Progress _ -> {}

@@ -19,6 +19,9 @@ public record WatchSender(WatchResponseMapper mapper, LargeResponses largeRespon
             StreamingCall<WatchResponse> stream,
             dev.binnacle.store.watch.WatchResponse response,
             boolean usesFragments) {
+        if (response instanceof Canceled canceled && canceled.isForeign()) {
+            stream.connection().markForeignRevision();
+        }
         if (response instanceof Canceled canceled && canceled.isForbidden()) {
             stream.close(Refusal.RIGHTS_CHANGED.status());
         } else {

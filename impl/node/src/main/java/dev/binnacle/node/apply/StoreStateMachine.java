@@ -182,7 +182,8 @@ public final class StoreStateMachine implements StateMachine<StoreResponse> {
     @Override
     public boolean isClientWrite(byte[] bytes, int offset) {
         Command command = CommandCodec.decode(bytes, offset).unwrapped();
-        return command instanceof TxnOp || command instanceof Command.LeaseGrant || command instanceof AuthCommand;
+        boolean changesAuth = command instanceof AuthCommand && !(command instanceof AuthCommand.AssignToken);
+        return command instanceof TxnOp || command instanceof Command.LeaseGrant || changesAuth;
     }
 
     void addObserver(StoreObserver observer) {

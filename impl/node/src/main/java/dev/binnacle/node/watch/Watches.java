@@ -24,6 +24,7 @@ public final class Watches {
         this.store = node.store();
         store.timers().every(Duration.ofMillis(node.config().timing().watchProgressMs()), store.hub()::sendProgress);
         store.hub().setGracePeriod(this::afterGracePeriod);
+        store.hub().onFarStart(new ForeignWatches(node)::onFarStart);
     }
 
     private void afterGracePeriod(Runnable endWait) {

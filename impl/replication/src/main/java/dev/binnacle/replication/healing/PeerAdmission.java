@@ -1,13 +1,17 @@
 package dev.binnacle.replication.healing;
 
+import java.util.concurrent.Executor;
+import dev.binnacle.replication.apply.ApplyAgent;
+import dev.binnacle.replication.storage.MemberStorage;
+import dev.binnacle.replication.storage.DataDirRecord.Note;
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.replication.config.Explanations;
 import dev.binnacle.replication.config.Release;
 import dev.binnacle.replication.lineage.Lineage;
 import dev.binnacle.replication.rules.Action;
 import dev.binnacle.replication.rules.ServingRules;
-import dev.binnacle.replication.rules.ServingRules.Contact;
-import dev.binnacle.replication.rules.ServingRules.Stake;
+import dev.binnacle.replication.rules.Contact;
+import dev.binnacle.replication.rules.MemberState;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
 import dev.binnacle.replication.storage.DataDirRecord.Origin;
@@ -45,6 +49,7 @@ public final class PeerAdmission {
     private volatile boolean isLost;
     private volatile boolean hasReportedRefusal;
     private volatile String refusal = "";
+    private volatile BooleanSupplier isOrderConfirmed = () -> false;
 
     /** Replaces the record on disk, atomically and durably. */
     public interface RecordWriter {
@@ -110,7 +115,7 @@ public final class PeerAdmission {
         }
         Contact contact = contactWith(peerId, peer);
 
-        Action action = ServingRules.admit(stake(), contact);
+        Action action = ServingRules.admit(state(), contact);
         switch (action) {
             case SERVE -> {
                 refusal = "";
@@ -158,12 +163,12 @@ public final class PeerAdmission {
         return isStranger ? Contact.STRANGER : Contact.SELF_LOST;
     }
 
-    private Stake stake() {
+    private MemberState state() {
         // The only member of a cluster can acknowledge a write at any moment, so its survey decides.
         if (record.peers().isEmpty() && members.get().size() == 1) {
-            return Stake.WRITTEN;
+            return MemberState.LONE_WRITTEN;
         } else if (hasWrites()) {
-            return Stake.SHARED;
+            return MemberState.SHARED;
         }
         // m1 has started empty while the restored m2 and m3 were off, and has only the entries from its flags. A member
         // that has served, healed or was restored has more than that, even if it has met nobody.
@@ -171,7 +176,7 @@ public final class PeerAdmission {
                 && record.origin() == Origin.EMPTY
                 && record.generation() == 0
                 && members.get().stream().noneMatch(ClusterMember::hasStarted);
-        return isUnused ? Stake.UNMET : Stake.UNWRITTEN;
+        return isUnused ? MemberState.UNMET : MemberState.SHARED_UNWRITTEN;
     }
 
     private void refuse(Contact contact, long peerId, Introduction peer) {
@@ -266,6 +271,21 @@ public final class PeerAdmission {
         if (!change.apply(record).equals(record)) {
             store(change);
         }
+    }
+
+    /**
+     * From now on the member knows whether a client has confirmed its order, and records that. Comes before the first
+     * entry is applied.
+     *
+     * @param lastWriteIndex of a client, in the log of {@code opened}
+     */
+    public void followOrder(MemberStorage<?> opened, long lastWriteIndex, ApplyAgent<?> applier, Executor fileWorker) {
+        Runnable note = () -> fileWorker.execute(() -> store(known -> known.with(Note.CONFIRMED, true)));
+        isOrderConfirmed = new OrderConfirmation(opened, lastWriteIndex, applier, note)::isConfirmed;
+    }
+
+    boolean isOrderConfirmed() {
+        return isOrderConfirmed.getAsBoolean();
     }
 
     private synchronized boolean store(UnaryOperator<DataDirRecord> change) {

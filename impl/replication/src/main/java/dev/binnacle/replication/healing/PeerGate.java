@@ -1,5 +1,6 @@
 package dev.binnacle.replication.healing;
 
+import java.net.URI;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.ServerIds;
@@ -22,8 +23,6 @@ import dev.binnacle.transport.PeerHttpResponse;
 import dev.binnacle.transport.Responder;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
@@ -47,8 +46,8 @@ public final class PeerGate implements PeerHandler {
     private final DisputeSettlement settlement;
     private final PeerReleases releases;
     private final BiPredicate<Message, byte[]> guard = this::passes;
-    private final Set<Long> dismissed = ConcurrentHashMap.newKeySet();
     private volatile Consumer<byte[]> callers = introduction -> {};
+    private volatile Consumer<List<URI>> refusals = urls -> {};
     private volatile BooleanSupplier tellsOfRemovals = () -> true;
 
     /**
@@ -85,9 +84,9 @@ public final class PeerGate implements PeerHandler {
         tellsOfRemovals = areRemovalsMeant;
     }
 
-    /** These members of a former cluster are told that they were removed. */
-    public void dismiss(List<Long> memberIds) {
-        dismissed.addAll(memberIds);
+    /** The listener gets the URLs of each peer at which another store may run. */
+    public void reportRefusals(Consumer<List<URI>> listener) {
+        refusals = listener;
     }
 
     public LogPosition position() {
@@ -95,7 +94,8 @@ public final class PeerGate implements PeerHandler {
         long lastWriteIndex = admission.hasWrites() ? own.newest().lastIndex() : 0;
         long clusterId = node.identity().clusterId();
         boolean isLeader = node.state().isLeader();
-        return new LogPosition(clusterId, admission.record().restoreId(), own, lastWriteIndex, 0, isLeader);
+        long restoreId = admission.record().restoreId();
+        return new LogPosition(clusterId, restoreId, own, lastWriteIndex, 0, isLeader, admission.isOrderConfirmed());
     }
 
     private ClusterMembers describeCluster() {
@@ -164,11 +164,6 @@ public final class PeerGate implements PeerHandler {
     }
 
     @Override
-    public boolean dismisses(long memberId) {
-        return dismissed.contains(memberId);
-    }
-
-    @Override
     public void onCall(byte[] introduction) {
         callers.accept(introduction);
     }
@@ -176,7 +171,12 @@ public final class PeerGate implements PeerHandler {
     @Override
     public void onRefused(long byMemberId, HandshakeRefusal reason) {
         if (reason == HandshakeRefusal.REMOVED) {
+            LOG.warn("member {} says that this one was removed. If --force-new-cluster has done that, the files of this"
+                    + " member may have writes that the cluster lacks; they stay as they are", Long.toHexString(byMemberId));
             onRemoval.run();
+        } else if (reason != HandshakeRefusal.MEMBER_ID || !admission.hasWrites()) {
+            // That refusal also comes from each member that waits, whose data matters only to a store without any.
+            refusals.accept(node.peers().urlsOf(byMemberId));
         }
     }
 

@@ -10,10 +10,17 @@ import java.util.List;
  * @param lastWriteIndex no later entry is a client's write; 0 if no client has written
  * @param voterCount of the cluster; 0 if this member is no voter, or runs
  * @param wasLeader whether this member leads, or has written its last entries as the leader before it stopped
+ * @param isOrderConfirmed whether this member runs with files that an order has made, and a client has written since
  */
 public record LogPosition(
-        long clusterId, long restoreId, Lineage lineage, long lastWriteIndex, int voterCount, boolean wasLeader) {
-    /** For a member that runs. */
+        long clusterId, long restoreId, Lineage lineage, long lastWriteIndex, int voterCount, boolean wasLeader, boolean isOrderConfirmed) {
+    public static final LogPosition WITHOUT_DATA = new LogPosition(0, 0, Lineage.UNKNOWN, 0);
+
+    /** For files with which no member runs. */
+    public LogPosition(long clusterId, long restoreId, Lineage lineage, long lastWriteIndex, int voterCount, boolean wasLeader) {
+        this(clusterId, restoreId, lineage, lastWriteIndex, voterCount, wasLeader, false);
+    }
+
     public LogPosition(long clusterId, long restoreId, Lineage lineage, long lastWriteIndex) {
         this(clusterId, restoreId, lineage, lastWriteIndex, 0, false);
     }
@@ -60,7 +67,8 @@ public record LogPosition(
                 .bytes(lineage.encode())
                 .number(lastWriteIndex)
                 .number(voterCount)
-                .flags(wasLeader));
+                .flags(wasLeader)
+                .flags(isOrderConfirmed));
     }
 
     /** @throws IllegalArgumentException if the bytes are malformed */
@@ -72,6 +80,7 @@ public record LogPosition(
                 Lineage.decode(in.bytes(), 0).orElse(Lineage.UNKNOWN),
                 in.number(),
                 (int) in.number(),
-                in.flags(1)[0]);
+                in.flags(1)[0],
+                !in.isAtEnd() && in.flags(1)[0]); // the previous release ends before this byte
     }
 }

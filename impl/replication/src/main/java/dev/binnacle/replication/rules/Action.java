@@ -23,10 +23,8 @@ public enum Action {
     SERVE,
     /** Changes nothing, and takes neither these files nor this peer. */
     REFUSE,
-    /** Serves, and tells the members of the replaced cluster that they were removed. */
-    DISMISS,
-    /** Waits while another cluster has a majority. */
-    YIELD,
+    /** Serves, and says what it has seen. */
+    WARN,
     /** Keeps its files, and does not serve until an operator has chosen. */
     STOP
 }

@@ -26,9 +26,9 @@ final class Answer {
     /** This member among the members. */
     final @Nullable ClusterMember self;
 
-    private final Own own;
+    private final LocalFacts own;
 
-    Answer(URI url, ClusterMembers reply, Own own) {
+    Answer(URI url, ClusterMembers reply, LocalFacts own) {
         this.url = url;
         this.clusterId = reply.clusterId();
         this.restoreId = reply.restoreId();
@@ -41,6 +41,30 @@ final class Answer {
     /** Whether the sender has no data, and belongs to no cluster. */
     boolean isEmpty() {
         return clusterId == 0;
+    }
+
+    /** Whether the sender waits, and takes part in no founding or rescue; see {@link LocalFacts#answerOnHold}. */
+    boolean isOnHold() {
+        return !isEmpty() && members.isEmpty() && sender.dataDirs().isEmpty() && sender.memberId() != 0;
+    }
+
+    /** Whether the sender has data of clients, or runs in a restored cluster, which has. */
+    boolean hasData() {
+        LogPosition position = sender.position();
+        return (position != null && position.lastWriteIndex() > 0) || (restoreId != 0 && !members.isEmpty());
+    }
+
+    /** A member with damaged files does not know what they have, and unknown is not empty. */
+    boolean mayHaveData() {
+        return hasData() || (sender.position() == null && (isOnHold() || !members.isEmpty()));
+    }
+
+    boolean hasConfirmedOrder() {
+        return sender.position() != null && sender.position().isOrderConfirmed();
+    }
+
+    boolean isInFlags() {
+        return own.listedUrls.contains(url);
     }
 
     boolean isSameCluster(Answer other) {

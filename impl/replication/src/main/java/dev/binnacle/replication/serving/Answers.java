@@ -1,79 +1,72 @@
 package dev.binnacle.replication.serving;
 
-import dev.binnacle.replication.rules.ServingRules.Sign;
-import dev.binnacle.replication.runtime.Clock;
-import dev.binnacle.replication.serving.Signs.Finding;
-import java.net.URI;
-import java.time.Duration;
-import java.util.EnumMap;
-import java.util.HashMap;
+import dev.binnacle.replication.rules.MemberState;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 
-/** What a {@link Survey} has learned so far, by the URL that was asked. */
+/** The answers of one moment, from which the observations are read. */
 final class Answers {
-    // of the present round
-    final SortedSet<URI> urls = new TreeSet<>();
-    final Set<URI> pending = new HashSet<>();
-    final Map<URI, Answer> replies = new TreeMap<>();
-    final Map<URI, String> failures = new TreeMap<>();
-    boolean hasTimedOut;
-    int roundCount;
+    final Situation situation;
+    final Round round;
 
-    /** The last reply from each URL before this round began. */
-    final Map<URI, Answer> earlier = new TreeMap<>();
+    /** Of the members that run or are empty. */
+    final List<Answer> present;
 
-    /** Those with an open request for a new generation, and when it was sent. */
-    final Map<URI, Long> deciding = new HashMap<>();
+    /** Of the running members that have their list of members, and whose store counts. */
+    final List<Answer> clusters;
 
-    boolean isRunningElsewhere;
+    /** As {@link #present}, with the last answers of the members that have fallen silent. */
+    final List<Answer> remembered;
 
-    /** The last look at the backup, and at the volume. These are too costly for each round. */
-    final Map<Sign, Look> looks = new EnumMap<>(Sign.class);
+    /** The last answer of each member that may have data of clients, whether it runs or waits. */
+    final List<Answer> withData;
 
-    record Look(Optional<Finding> obstacle, long atNs) {
-        boolean isDue(Duration interval, Clock clock) {
-            return obstacle.isPresent()
-                    && Duration.ofNanos(clock.nowNs() - atNs).compareTo(interval) >= 0;
-        }
+    Answers(Situation situation, Round round) {
+        this.situation = situation;
+        this.round = round;
+        this.present = List.copyOf(round.replies.values());
+        this.remembered = round.remembered();
+        this.withData = round.latest.values().stream()
+                .filter(each -> each.mayHaveData() && !isSelf(each))
+                .toList();
+        this.clusters = present.stream()
+                .filter(each -> !each.members.isEmpty() && !isSelf(each) && counts(each))
+                .toList();
     }
 
-    /** @param remembers whether the round also asks those of whom the last one has learned */
-    void beginRound(boolean remembers) {
-        earlier.putAll(replies);
-        if (!remembers) {
-            earlier.clear();
-            urls.clear();
-        }
-        pending.clear();
-        pending.addAll(urls);
-        replies.clear();
-        failures.clear();
-        hasTimedOut = false;
-        roundCount++;
+    /** Another name may lead back to a lone member, or to a copy of it. */
+    private boolean isSelf(Answer answer) {
+        return situation.isLone() && answer.hasOwnFiles(answer.sender.memberId());
     }
 
-    boolean isComplete() {
-        return pending.isEmpty();
+    /** Beside data of clients, a store without any counts for nothing, however many members it has. */
+    private boolean counts(Answer cluster) {
+        boolean isBesideData = situation.isLone()
+                ? situation.state() != MemberState.LONE_UNWRITTEN
+                : situation.hasNoEntries() && withData.stream().anyMatch(each -> each.hasData() && each.hasOwnToken());
+        return !isBesideData || withData.stream().anyMatch(cluster::isSameCluster);
     }
 
-    List<Answer> remembered() {
-        Map<URI, Answer> all = new TreeMap<>(earlier);
-        all.putAll(replies);
-        return List.copyOf(all.values());
+    Optional<Evidence> anyCluster(Predicate<Answer> shows) {
+        return Evidence.first(clusters, "", shows);
     }
 
-    boolean areSilent(List<URI> some) {
-        return some.stream().allMatch(url -> failures.containsKey(url) && !deciding.containsKey(url));
+    /** Whether those that answer for the same cluster, with this member if it counts, are a majority of its voters. */
+    boolean hasMajority(Answer cluster, boolean countsThis) {
+        Set<Long> silent = new HashSet<>();
+        cluster.members.stream().filter(member -> !member.isLearner()).forEach(member -> silent.add(member.memberId()));
+        int voterCount = silent.size();
+        present.stream().filter(cluster::isSameCluster).forEach(each -> silent.remove(each.sender.memberId()));
+        silent.removeIf(id -> countsThis && id == cluster.identity().memberId());
+        return 2 * silent.size() < voterCount;
     }
 
-    String describeFailures() {
-        return failures.isEmpty() ? "" : " (" + String.join("; ", failures.values()) + ")";
+    /** A healing from a former member would bring back what the operator has given up for a restored cluster. */
+    boolean isSuperseded(Answer former, Predicate<Answer> counts) {
+        Predicate<Answer> isOtherRestore = each -> each.restoreId != 0 && each.restoreId != former.restoreId;
+        return clusters.stream().anyMatch(isOtherRestore.and(counts));
     }
 }

@@ -38,7 +38,7 @@ public final class Survey {
     private final Supplier<Transport> opener;
     private final Worker worker;
     private final Consumer<Verdict> listener;
-    private final Answers answers = new Answers();
+    private final Round round = new Round();
     private final Set<URI> asked = new HashSet<>();
 
     private @Nullable Transport transport;
@@ -63,6 +63,11 @@ public final class Survey {
         this.listener = listener;
     }
 
+    /** What the member has now. */
+    public Situation situation() {
+        return situation.get();
+    }
+
     public void close() {
         isClosed = true;
         if (transport != null) {
@@ -72,45 +77,47 @@ public final class Survey {
 
     /** More rounds follow until {@link #close}. A member that serves forgets the callers that it has heard out. */
     public void beginRound() {
-        answers.beginRound(!isServing || !answers.isComplete());
+        round.beginNext(!isServing || !round.isComplete());
         asked.clear();
-        add(situation.get().urlsToAsk(answers.roundCount));
-        askAll(answers.roundCount);
+        add(situation.get().urlsToAsk(round.number));
+        askAll(round.number);
         judge();
     }
 
     /** While the round waits for a silent member, it asks the others again, and those that call meanwhile. */
-    private void askAll(int round) {
-        add(situation.get().asksCallers() ? callers.take() : List.of());
-        answers.urls.forEach(this::ask);
-        if (!answers.isComplete()) {
-            worker.schedule(PAUSE, () -> ifStill(round, false, () -> askAll(round)));
+    private void askAll(int number) {
+        List<URI> called = situation.get().asksCallers() ? callers.take() : List.of();
+        add(called);
+        called.stream().filter(round.urls::contains).forEach(round.callers::add);
+        round.urls.forEach(this::ask);
+        if (!round.isComplete()) {
+            worker.schedule(PAUSE, () -> ifStill(number, false, () -> askAll(number)));
         }
     }
 
-    private void ifStill(int round, boolean isComplete, Runnable step) {
-        if (!isClosed && round == answers.roundCount && isComplete == answers.isComplete()) {
+    private void ifStill(int number, boolean isComplete, Runnable step) {
+        if (!isClosed && number == round.number && isComplete == round.isComplete()) {
             step.run();
         }
     }
 
     private void add(Collection<URI> urls) {
         for (URI url : urls) {
-            if (answers.urls.size() < URL_COUNT_MAX && answers.urls.add(url)) {
-                answers.pending.add(url);
+            if (round.urls.size() < URL_COUNT_MAX && round.urls.add(url)) {
+                round.pending.add(url);
             }
         }
     }
 
     private void ask(URI url) {
-        int round = answers.roundCount;
+        int number = round.number;
         Clock clock = situation.get().own().clock;
         long deadlineNs = clock.nowNs() + REQUEST_TIMEOUT.toNanos();
         if (asked.add(url)) {
             var _ = request(url, PeerRpcCodec.MEMBERS, true, REQUEST_TIMEOUT)
                     .thenApply(PeerRpcCodec.MEMBERS.reply().decoder())
-                    .whenComplete((reply, failure) -> worker.execute(() -> ifStill(round, false, () -> {
-                        answers.hasTimedOut |= clock.nowNs() - deadlineNs >= 0;
+                    .whenComplete((reply, failure) -> worker.execute(() -> ifStill(number, false, () -> {
+                        round.hasTimedOut |= clock.nowNs() - deadlineNs >= 0;
                         onResult(url, reply, failure);
                     })));
         }
@@ -118,31 +125,29 @@ public final class Survey {
 
     private void onResult(URI url, @Nullable ClusterMembers reply, @Nullable Throwable failure) {
         asked.remove(url);
-        answers.pending.remove(url);
-        Answer answer =
-                reply == null ? null : new Answer(url, reply, situation.get().own());
-        answers.replies.compute(url, (any, former) -> answer);
-        if (answer != null && !answer.members.isEmpty()) {
-            answers.failures.remove(url);
-            answer.others().map(PeerAddresses::urlsOf).forEach(this::add); // they may know more, or make a majority
-            answers.pending.stream().sorted().forEach(this::ask);
+        if (reply == null) {
+            Throwable cause = Objects.requireNonNullElse(Objects.requireNonNull(failure).getCause(), failure);
+            round.fail(url, Objects.requireNonNullElse(cause.getMessage(), cause));
         } else {
-            Throwable cause = failure == null ? null : Objects.requireNonNullElse(failure.getCause(), failure);
-            String why = cause == null ? "it has not joined yet" : cause.getMessage();
-            answers.failures.put(url, url + ": " + (why == null ? cause : why));
+            Answer answer = new Answer(url, reply, situation.get().own());
+            round.add(answer);
+            if (!answer.members.isEmpty()) {
+                answer.others().map(PeerAddresses::urlsOf).forEach(this::add); // they may know more, or make a majority
+                round.pending.stream().sorted().forEach(this::ask);
+            }
         }
         judge();
     }
 
     private void judge() {
-        Verdict verdict = new Verdict(situation.get(), answers);
+        Verdict verdict = new Verdict(situation.get(), round);
         boolean asksOn = verdict.action() == Action.ASK;
-        int round = answers.roundCount;
-        if (answers.isComplete()) {
-            worker.schedule(asksOn ? Duration.ZERO : PAUSE, () -> ifStill(round, true, this::beginRound));
+        int number = round.number;
+        if (round.isComplete()) {
+            worker.schedule(asksOn ? Duration.ZERO : PAUSE, () -> ifStill(number, true, this::beginRound));
         }
         boolean isNo = verdict.action() == Action.WAIT || verdict.action() == Action.EXIT;
-        if (!asksOn && (answers.isComplete() || !isNo)) {
+        if (!asksOn && (round.isComplete() || !isNo)) {
             isServing = verdict.serves();
             listener.accept(verdict);
         }
@@ -154,19 +159,19 @@ public final class Survey {
      * @param granted gets the state for the new files, and their generation
      */
     public void askForGeneration(Verdict healing, ObjIntConsumer<InitialState> granted) {
-        boolean isKnown = healing.signs.remembered.stream().anyMatch(Answer::knowsThis);
+        boolean isKnown = healing.answers.remembered.stream().anyMatch(Answer::knowsThis);
         // The leader needs a read and a write. With a shorter wait, each attempt would use up a generation.
         Duration timeout =
                 Duration.ofMillis(2 * situation.get().own().config.timing().requestTimeoutMs());
         long nowNs = situation.get().own().clock.nowNs();
-        for (Answer cluster : healing.signs.clusters) {
-            if (cluster.obstacleToHealing().isEmpty() && answers.deciding.putIfAbsent(cluster.url, nowNs) == null) {
+        for (Answer cluster : healing.answers.clusters) {
+            if (cluster.obstacleToHealing().isEmpty() && round.deciding.putIfAbsent(cluster.url, nowNs) == null) {
                 var body = new PeerRpcCodec.IdAndFlag(cluster.identity().memberId(), isKnown);
                 var sent = request(cluster.url, PeerRpcCodec.REPLACE_DATA_DIR, body, timeout);
                 PeerRpcCodec.REPLACE_DATA_DIR.complete(sent, (reply, failure) -> {
-                    answers.deciding.remove(cluster.url);
-                    answers.isRunningElsewhere = failure == PeerRpcCodec.ALREADY_RUNNING
-                            || (answers.isRunningElsewhere && failure != RequestFailure.TIMEOUT);
+                    round.deciding.remove(cluster.url);
+                    round.isRunningElsewhere = failure == PeerRpcCodec.ALREADY_RUNNING
+                            || (round.isRunningElsewhere && failure != RequestFailure.TIMEOUT);
                     if (reply != null && !isClosed) {
                         granted.accept(cluster.joining(reply.cluster().members()), reply.generation());
                     }
@@ -177,7 +182,7 @@ public final class Survey {
 
     /** Whether a request for a generation is still open that was sent before this time. */
     public boolean awaitsGeneration(long sentBeforeNs) {
-        return answers.deciding.values().stream().anyMatch(sentNs -> sentNs - sentBeforeNs < 0);
+        return round.deciding.values().stream().anyMatch(sentNs -> sentNs - sentBeforeNs < 0);
     }
 
     /** Completes on the worker. */

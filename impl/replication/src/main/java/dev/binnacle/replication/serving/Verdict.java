@@ -1,15 +1,15 @@
 package dev.binnacle.replication.serving;
 
+import java.util.Set;
+import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.config.Explanations;
 import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
 import dev.binnacle.replication.rules.Action;
 import dev.binnacle.replication.rules.ServingRules;
-import dev.binnacle.replication.rules.ServingRules.Order;
+import dev.binnacle.replication.rules.Intent;
 import dev.binnacle.replication.rules.ServingRules.Rule;
-import dev.binnacle.replication.rules.ServingRules.Sign;
-import dev.binnacle.replication.rules.ServingRules.Stake;
-import dev.binnacle.replication.serving.Answers.Look;
-import dev.binnacle.replication.serving.Signs.Finding;
+import dev.binnacle.replication.rules.Observation;
+import dev.binnacle.replication.rules.MemberState;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
 import dev.binnacle.replication.storage.DataDirRecord.Note;
@@ -19,31 +19,37 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What {@link ServingRules} decides on the answers of one moment, why, and what the member needs to carry it out. */
 public final class Verdict {
-    final Signs signs;
+    final Answers answers;
+    private final FoundingObservations founding;
     private final Situation situation;
-    private final Own own;
+    private final LocalFacts own;
     private final Rule rule;
-    private final Finding finding;
+    private final Evidence evidence;
 
-    Verdict(Situation situation, Answers round) {
+    Verdict(Situation situation, Round round) {
         this.situation = situation;
         this.own = situation.own();
-        this.signs = new Signs(situation, round);
-        Predicate<Sign> isSeen = sign -> signs.find(sign).isPresent();
-        this.rule = ServingRules.decide(situation.stake(), situation.order(), isSeen);
-        this.finding = signs.find(rule.sign()).orElse(Finding.of(""));
+        this.answers = new Answers(situation, round);
+        Observations observations = new Observations(answers);
+        this.founding = observations.founding;
+        Predicate<Observation> holds = each -> observations.find(each).isPresent();
+        this.rule = ServingRules.decide(situation.state(), situation.intent(), holds);
+        this.evidence = observations.find(rule.observation()).orElse(Evidence.of(""));
     }
 
     /** Before any peer was asked. */
     public static Verdict ofFiles(Situation situation) {
-        return new Verdict(situation, new Answers());
+        return new Verdict(situation, new Round());
+    }
+
+    Rule rule() {
+        return rule;
     }
 
     public Situation situation() {
@@ -55,19 +61,20 @@ public final class Verdict {
     }
 
     public boolean serves() {
-        return action() == Action.SERVE || action() == Action.DISMISS;
+        return action() == Action.SERVE || action() == Action.WARN;
     }
 
     /** What was seen, what the member waits for, and the way out. It is the same wherever it is shown. */
     public String explanation() {
-        String subject = switch (situation.stake()) {
+        String subject = switch (situation.state()) {
             case EMPTY, JOINED, UNMET -> "empty.";
-            case UNUSED, WRITTEN, ORDERED, CONFIRMED, STOPPED -> "lone.";
+            case LONE_UNWRITTEN, SHARED_UNWRITTEN -> "unwritten.";
+            case LONE_WRITTEN, ORDER_UNCONFIRMED, ORDER_CONFIRMED, STOPPED -> "lone.";
             case LOST, PAUSED -> "lost.";
             case REMOVED -> "removed.";
-            case UNWRITTEN, SHARED, FOLLOWING -> situation.awaitsRescue() ? "rescue." : "force.";
+            case SHARED, FOLLOWING -> situation.awaitsRescue() ? "rescue." : "shared.";
         };
-        String key = Stream.of(finding.variant(), rule.sign(), action())
+        String key = Stream.of(evidence.variant(), rule.observation(), action())
                 .map(name -> subject + name)
                 .filter(Explanations::has)
                 .findFirst()
@@ -75,19 +82,24 @@ public final class Verdict {
         boolean hasConflict = situation.awaitsRescue() && situation.loss() != null;
         String words =
                 Explanations.of(key, this::valueOf) + (hasConflict ? Explanations.of("conflict", this::valueOf) : "");
-        boolean waits = restores() || (action() == Action.WAIT && situation.stake() != Stake.STOPPED);
-        return waits ? Explanations.of("waits", detail -> words) : words;
+        return restores() || (action() == Action.WAIT && !isBesideOtherStore()) ? Explanations.of("waits", detail -> words) : words;
+    }
+
+    /** Whether the member keeps its data away from clients because of another store, which needs an operator. */
+    public boolean isBesideOtherStore() {
+        return situation.state() == MemberState.STOPPED
+                || Set.of(Observation.OUTVOTED, Observation.OUTGROWN, Observation.REPLACED).contains(rule.observation());
     }
 
     private @Nullable Object valueOf(String name) {
         return switch (name) {
-            case "detail" -> finding.detail();
+            case "detail" -> evidence.detail();
             case "peer" ->
                 "the member at "
-                        + (finding.answer() == null ? own.record().notes().get(Note.RIVAL) : witness());
+                        + (evidence.answer() == null ? own.record().notes().get(Note.RIVAL) : witness());
             case "cluster" -> Long.toHexString(answer().clusterId);
             case "clusters" -> witnesses();
-            case "failures" -> signs.round.describeFailures();
+            case "failures" -> answers.round.describeFailures();
             case "loss" -> Objects.requireNonNull(situation.loss()).getMessage();
             case "name" -> own.flags.memberName();
             case "urls" -> InitialState.join(own.config.peerUrls());
@@ -108,7 +120,7 @@ public final class Verdict {
     }
 
     private Answer answer() {
-        return Objects.requireNonNull(finding.answer());
+        return Objects.requireNonNull(evidence.answer());
     }
 
     /** The URL of the member whose answer has decided. */
@@ -118,38 +130,33 @@ public final class Verdict {
 
     /** The URLs of all members that have answered for a cluster. */
     public List<URI> witnesses() {
-        return signs.clusters.stream().map(each -> each.url).toList();
-    }
-
-    /** The members of the replaced cluster, which are to learn that they were removed. */
-    public List<Long> dismissedIds() {
-        return signs.clusters.stream()
-                .filter(each -> action() == Action.DISMISS && signs.isReplaced(each))
-                .map(each -> each.sender.memberId())
-                .toList();
+        return answers.clusters.stream().map(each -> each.url).toList();
     }
 
     /**
-     * What the member tells its peers while it waits, if anything. Beside other data, or while a rescue is due,
-     * it names no data dir, so that no peer with auto founds a cluster either.
+     * What the member tells its peers while it waits. Beside other data, or while a rescue is due, it names no data dir,
+     * so that no peer with auto founds a cluster either.
      */
-    public Optional<Sender> answerToPeers() {
+    public ClusterMembers answerToPeers() {
         boolean isEmpty = own.files.isEmpty() && !situation.hasLost();
+        if (!isEmpty && !situation.awaitsRescue()) {
+            return own.answerOnHold(situation.positionOnHold());
+        }
         var dataDir = Map.of(own.plannedId(), new KnownDataDir(0, own.files.id()));
-        Map<Long, KnownDataDir> named = isEmpty && signs.otherData().isEmpty() ? dataDir : Map.of();
-        var sender = new Sender(own.plannedId(), own.planHash(), named, situation.position(), own.describePlan());
-        return isEmpty || situation.awaitsRescue() ? Optional.of(sender) : Optional.empty();
+        Map<Long, KnownDataDir> named = isEmpty && founding.dataNearby().isEmpty() ? dataDir : Map.of();
+        return ClusterMembers.ofEmptyMember(
+                new Sender(own.plannedId(), own.planHash(), named, situation.position(), own.describePlan()));
     }
 
     /** After {@link Action#JOIN} or {@link Action#FOUND}: the state for the new files. */
     public InitialState state() {
         Answer cluster =
-                situation.stake() == Stake.REMOVED ? answer() : signs.chosen().orElse(null);
+                situation.state() == MemberState.REMOVED ? answer() : founding.awaiting().orElse(null);
         if (cluster == null) {
-            return own.isAuto ? own.plan.withPeers(signs.agreeing(signs.answers)) : own.plan;
+            return own.isAuto ? own.plan.withPeers(founding.agreeing(answers.present)) : own.plan;
         }
-        boolean isRecorded = situation.stake() == Stake.EMPTY && cluster.hasRecorded();
-        boolean isFounder = isRecorded || (situation.stake() == Stake.EMPTY && situation.order() == Order.NEW);
+        boolean isRecorded = situation.state() == MemberState.EMPTY && cluster.hasRecorded();
+        boolean isFounder = isRecorded || (situation.state() == MemberState.EMPTY && situation.intent() == Intent.NEW);
         boolean beginsLog = isFounder && cluster.restoreId == 0 && !cluster.hasAdded();
         InitialState state = beginsLog ? own.plan : cluster.joining(cluster.members);
         return isRecorded ? state.withPeers(cluster.sender.dataDirs()) : state;
@@ -168,14 +175,13 @@ public final class Verdict {
         DataDirRecord record = own.record()
                 .restored()
                 .restoredAt(own.data.rescuedAtMs())
-                .with(Note.RESCUED, own.data.rescue().isPresent())
                 .withPeers(state.peers())
                 .withPeerUrls(own.listedUrls);
         try {
             own.data.restore(state.members(), record);
             return true;
         } catch (IOException e) {
-            signs.round.looks.put(Sign.BACKUP, new Look(Signs.unusableBackup(e), own.clock.nowNs()));
+            founding.onUnusableBackup(e);
             return false;
         }
     }

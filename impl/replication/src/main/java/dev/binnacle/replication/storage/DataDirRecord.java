@@ -45,7 +45,10 @@ public record DataDirRecord(
     public enum Origin {
         /** Without data. */
         EMPTY,
-        /** From a backup, or by {@code --force-new-cluster}. It is never given up for data with another restore id. */
+        /**
+         * By an <i>order</i>: a restore, a rescue or {@code --force-new-cluster}. It is never given up for data with
+         * another restore id.
+         */
         RESTORED,
         /** With the data of etcd, or with files whose record is missing. */
         EARLIER
@@ -70,10 +73,12 @@ public record DataDirRecord(
         RIVAL,
         /** These files have run without {@code --force-new-cluster}, so that flag is no leftover. */
         UNFLAGGED,
-        /** A leftover flag may have made this cluster of one, or its former cluster has run since. */
+        /** A leftover flag may have made this cluster of one, so no write confirms it. */
         DOUBTED,
-        /** This member was the survivor of the rescue that has made these files. */
-        RESCUED
+        /** The index of the last entry that the log had when {@code --force-new-cluster} made these files. */
+        FORCED_AFTER,
+        /** A client has written since the order that has made these files. */
+        CONFIRMED
     }
 
     /** @param id 0 if it is unknown */
@@ -129,6 +134,11 @@ public record DataDirRecord(
     /** 0 if it is unknown. */
     public long restoredAtMs() {
         return Long.parseLong(notes.getOrDefault(Note.RESTORED_AT, "0"));
+    }
+
+    /** 0 if no force has made these files. */
+    public long forcedAfterIndex() {
+        return Long.parseLong(notes.getOrDefault(Note.FORCED_AFTER, "0"));
     }
 
     /** Whether {@code --force-new-cluster} may have stayed since it made these files, or those before a healing. */

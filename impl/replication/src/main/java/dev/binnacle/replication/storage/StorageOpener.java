@@ -306,7 +306,7 @@ public final class StorageOpener<D extends DurableState> {
             RecoveredLog reconciled = reconcile(wal, log, applied);
             if (forcesNewCluster && (initialMembers.isEmpty() || !members.isEmpty())) {
                 var forced = new ForcedNewCluster(reconciled, record.generation(), members);
-                record = complete(afterForce(complete(record)));
+                record = complete(afterForce(complete(record), reconciled.lastIndex()));
                 reconciled = forced.apply(wal);
             } else if (record.origin() == Origin.RESTORED && record.stage() == Stage.CREATING) {
                 record = record.withRestoreId(backend.contentHash());
@@ -322,13 +322,22 @@ public final class StorageOpener<D extends DurableState> {
         }
     }
 
-    /** The log may diverge from that of the former cluster, so nobody may take it for the same data dir. */
-    private DataDirRecord afterForce(DataDirRecord former) {
-        boolean isDoubted = former.has(Note.DOUBTED) || !former.peerUrls().isEmpty();
+    /**
+     * The log may diverge from that of the former cluster, so nobody may take it for the same data dir. A flag that
+     * changes nothing for a member that is already alone by an order is no new order.
+     */
+    private DataDirRecord afterForce(DataDirRecord former, long lastIndex) {
+        boolean hadPeers = !former.peerUrls().isEmpty();
+        boolean isDoubted = (former.has(Note.DOUBTED) || hadPeers) && former.mayHaveOldFlag();
+        boolean isSameOrder = former.origin() == Origin.RESTORED
+                && !hadPeers
+                && !former.has(Note.RIVAL)
+                && former.has(Note.DOUBTED) == isDoubted;
         return DataDirRecord.create(random, former.generation(), Origin.RESTORED, List.of())
                 .withRestoreId(random.nextLong() | 1)
-                .with(Note.DOUBTED, isDoubted && former.mayHaveOldFlag())
-                .with(Note.RESCUED, former.has(Note.RESCUED) && former.peers().isEmpty())
+                .with(Note.DOUBTED, isDoubted)
+                .with(Note.FORCED_AFTER, Long.toString(isSameOrder ? former.forcedAfterIndex() : lastIndex))
+                .with(Note.CONFIRMED, isSameOrder && former.has(Note.CONFIRMED))
                 .withStage(Stage.LABELLING, former.id());
     }
 

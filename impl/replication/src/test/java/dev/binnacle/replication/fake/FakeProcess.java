@@ -8,7 +8,7 @@ import dev.binnacle.replication.ReplicaEnvironment;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.ReplicaLimits;
 import dev.binnacle.replication.consensus.agent.CoreFactory;
-import dev.binnacle.replication.peer.EmptyMemberHandler;
+import dev.binnacle.replication.peer.WaitingMemberHandler;
 import dev.binnacle.replication.runtime.Agent;
 import dev.binnacle.replication.runtime.AgentRunner;
 import dev.binnacle.replication.runtime.Clock;
@@ -46,7 +46,7 @@ public class FakeProcess<D extends DurableState> implements ReplicaEnvironment<D
     public final FakeTransport peerClient = new FakeTransport(clock);
 
     public FakeTransport peerPort = new FakeTransport(clock);
-    public PeerHandler peerHandler = EmptyMemberHandler.NONE;
+    public PeerHandler peerHandler = WaitingMemberHandler.NONE;
     public CompletableFuture<Boolean> discovery = CompletableFuture.completedFuture(true);
     public RandomGenerator random = new SplittableRandom(1);
     public CoreFactory coreFactory = (raft, log, appliedIndex) ->

@@ -6,7 +6,7 @@ import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.ReplicaLimits;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.consensus.agent.CoreFactory;
-import dev.binnacle.replication.peer.EmptyMemberHandler;
+import dev.binnacle.replication.peer.WaitingMemberHandler;
 import dev.binnacle.replication.runtime.Clock;
 import dev.binnacle.replication.runtime.Scheduler;
 import dev.binnacle.replication.system.SystemClock;
@@ -62,7 +62,7 @@ public record PlainEnvironment<D extends DurableState>(
 
         @Override
         public Transport openPeerClient() {
-            return open(TransportConfig.withoutTls(0, 0, List.of()), EmptyMemberHandler.NONE);
+            return open(TransportConfig.withoutTls(0, 0, List.of()), WaitingMemberHandler.NONE);
         }
 
         private static Transport open(TransportConfig settings, PeerHandler handler) {

@@ -181,7 +181,7 @@ class PeerNetworkTest {
 
     @Test
     void a_member_that_does_not_run_yet_refuses_the_requests_of_its_features() {
-        PeerHandler handler = EmptyMemberHandler.NONE;
+        PeerHandler handler = WaitingMemberHandler.NONE;
         IncomingRequest request = new IncomingRequest(new CompletableFuture<>());
 
         handler.onRequest(2, 7, new byte[0], request);

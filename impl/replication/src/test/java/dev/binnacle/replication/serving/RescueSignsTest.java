@@ -10,7 +10,7 @@ import dev.binnacle.replication.healing.Callers;
 import dev.binnacle.replication.lineage.Lineage;
 import dev.binnacle.replication.lineage.LogPosition;
 import dev.binnacle.replication.membership.InitialData;
-import dev.binnacle.replication.peer.EmptyMemberHandler;
+import dev.binnacle.replication.peer.WaitingMemberHandler;
 import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
@@ -136,7 +136,7 @@ class RescueSignsTest {
         };
 
         Sender sender = decide(new Settings(), 0).answerToPeers().orElseThrow();
-        new EmptyMemberHandler(() -> sender, new Callers())
+        new WaitingMemberHandler(() -> sender, new Callers())
                 .onRequest(0, PeerRpcCodec.MEMBERS.method(), new byte[] {request}, responder);
 
         ClusterMembers reply = PeerRpcCodec.MEMBERS.reply().decoder().apply(replies.getFirst());

@@ -16,7 +16,7 @@ import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.consensus.agent.CoreFactory;
 import dev.binnacle.replication.log.WalAgent;
 import dev.binnacle.replication.membership.InitialData;
-import dev.binnacle.replication.peer.EmptyMemberHandler;
+import dev.binnacle.replication.peer.WaitingMemberHandler;
 import dev.binnacle.replication.runtime.Agent;
 import dev.binnacle.replication.runtime.AgentRunner;
 import dev.binnacle.replication.runtime.Clock;
@@ -270,8 +270,8 @@ final class SimulatedProcess implements MemberEnvironment, Clock, Scheduler, Net
     public Transport openPeerClient() {
         WalIdentity unknown = new WalIdentity(0, 0);
         return isPhysical()
-                ? openSockets(unknown, List.of(), EmptyMemberHandler.NONE)
-                : new SimulatedTransport(this, unknown, EmptyMemberHandler.NONE);
+                ? openSockets(unknown, List.of(), WaitingMemberHandler.NONE)
+                : new SimulatedTransport(this, unknown, WaitingMemberHandler.NONE);
     }
 
     @Override

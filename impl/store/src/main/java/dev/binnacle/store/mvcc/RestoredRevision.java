@@ -28,6 +28,10 @@ public final class RestoredRevision {
         return isAheadOfClock(revision, wallTimeMs) ? revision + USUAL_BUMP : RestoreClock.revisionAt(wallTimeMs);
     }
 
+    public static boolean isFromClock(long revision) {
+        return revision >= FROM_CLOCK_MIN;
+    }
+
     /** Then {@link #after} may return a revision that an earlier restore has used. */
     public static boolean isAheadOfClock(long revision, long wallTimeMs) {
         return revision >= RestoreClock.revisionAt(wallTimeMs);
@@ -46,7 +50,7 @@ public final class RestoredRevision {
 
     /** A revision from the clock must not overtake it, unless the operator asks for a bump of that size. */
     public static long provisional(long revision, long bump) {
-        return revision + (revision >= FROM_CLOCK_MIN && bump < FROM_CLOCK_MIN ? 1 : Math.max(1, bump));
+        return revision + (isFromClock(revision) && bump < FROM_CLOCK_MIN ? 1 : Math.max(1, bump));
     }
 
     /** The database must have no version of the cluster. */

@@ -232,6 +232,12 @@ final class StreamState implements WatchHub.Stream {
         respond(new WatchResponse.Canceled(watcher.watchId, 0, compactRevision));
     }
 
+    /** Cancels a watcher that waits for a revision of another history. Clients recover as from a compaction. */
+    void cancelForeign(Watcher watcher, long revision) {
+        remove(watcher);
+        respond(new WatchResponse.Canceled(watcher.watchId, 0, revision, false, true));
+    }
+
     /**
      * Cancels a watcher for whose events of {@code revision} there is no memory. Clients recover as from a compaction.
      */

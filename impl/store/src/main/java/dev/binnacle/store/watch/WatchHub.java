@@ -11,10 +11,10 @@ import dev.binnacle.store.mvcc.StoredEvents;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.watch.WatchResponse.WatchedEvent;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.TreeMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -49,7 +49,7 @@ public final class WatchHub {
     private final IntervalTree synced = new IntervalTree();
 
     /** The watchers that start after the next revision, by their start. */
-    private final Map<Long, WatcherList> future = new HashMap<>();
+    private final NavigableMap<Long, WatcherList> future = new TreeMap<>();
 
     private final Set<StreamState> streams = new LinkedHashSet<>();
     private final Turns<StreamState> turns = new Turns<>();
@@ -66,6 +66,7 @@ public final class WatchHub {
     private volatile long offeredRevision; // to all synced watchers
     private AuthState rules;
     private Consumer<Runnable> afterGracePeriod = Runnable::run;
+    private Runnable onFarStart = () -> {};
     private long compactRevision;
 
     /**
@@ -87,6 +88,32 @@ public final class WatchHub {
      */
     public void setGracePeriod(Consumer<Runnable> timer) {
         afterGracePeriod = timer;
+    }
+
+    /** @param listener runs whenever {@link #farStarts} may have grown */
+    public void onFarStart(Runnable listener) {
+        onFarStart = listener;
+    }
+
+    /** The start revisions of watchers that are so far ahead that they may belong to another history. */
+    public List<Long> farStarts() {
+        return future.tailMap(published + ForeignRevisions.DISTANCE_MIN, false).keySet().stream()
+                .filter(start -> ForeignRevisions.isFarAhead(start, published))
+                .toList();
+    }
+
+    /**
+     * Cancels the watchers with those of these start revisions that are still far ahead.
+     *
+     * @param clusterRevision that of a linearizable read, which began after {@link #farStarts} had returned them
+     */
+    public void endForeignWatches(List<Long> starts, long clusterRevision) {
+        for (long start : starts) {
+            WatcherList waiting = future.get(start);
+            if (waiting != null && ForeignRevisions.isFarAhead(start, clusterRevision)) {
+                waiting.forEach(watcher -> watcher.stream.cancelForeign(watcher, clusterRevision));
+            }
+        }
     }
 
     /** The memory for the events that all watchers share before their sinks have accepted them. */
@@ -340,6 +367,9 @@ public final class WatchHub {
             synced.add(watcher);
         } else {
             future.computeIfAbsent(nextRevision, start -> new WatcherList()).add(watcher);
+            if (ForeignRevisions.isFarAhead(nextRevision, published)) {
+                onFarStart.run();
+            }
         }
         schedule(watcher.stream);
     }

@@ -96,8 +96,14 @@ public sealed interface WatchResponse {
      * @param compactRevision if not 0, the watch was cancelled because its next revision is compacted; {@code revision}
      *     is then 0, unless {@link #isOversized}
      * @param isForbidden whether the watch was cancelled because its client may no longer read the keys
+     * @param isForeign whether its start revision belongs to another history; {@code compactRevision} is then the
+     *     revision of the store
      */
-    record Canceled(long watchId, long revision, long compactRevision, boolean isForbidden) implements WatchResponse {
+    record Canceled(long watchId, long revision, long compactRevision, boolean isForbidden, boolean isForeign) implements WatchResponse {
+        public Canceled(long watchId, long revision, long compactRevision, boolean isForbidden) {
+            this(watchId, revision, compactRevision, isForbidden, false);
+        }
+
         public Canceled(long watchId, long revision, long compactRevision) {
             this(watchId, revision, compactRevision, false);
         }

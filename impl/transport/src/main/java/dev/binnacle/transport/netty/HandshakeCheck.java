@@ -47,9 +47,6 @@ public final class HandshakeCheck {
         if (hello.version() != Hello.VERSION) {
             return HandshakeRefusal.PROTOCOL_VERSION;
         }
-        if (handler.dismisses(hello.fromMemberId())) {
-            return HandshakeRefusal.REMOVED;
-        }
         if (areDifferent(hello.clusterId(), clusterId)) {
             return HandshakeRefusal.CLUSTER_ID;
         }

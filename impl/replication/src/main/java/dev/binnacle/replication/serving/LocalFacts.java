@@ -1,5 +1,13 @@
 package dev.binnacle.replication.serving;
 
+import java.util.Map;
+import java.util.function.LongPredicate;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.wal.format.WalIdentity;
+import org.jspecify.annotations.Nullable;
+import dev.binnacle.replication.lineage.LogPosition;
+import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
 import dev.binnacle.replication.config.ClusterState;
 import dev.binnacle.replication.config.Explanations;
 import dev.binnacle.replication.config.PeerAddresses;
@@ -21,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What a member knows without asking. */
-public final class Own {
+public final class LocalFacts {
     public final Findings files;
     final ReplicaConfig config;
     final PeerAddresses addresses;
@@ -36,7 +44,7 @@ public final class Own {
     /** The cluster that its flags describe. Members begin one together only if they have the same plan. */
     final InitialState plan;
 
-    public Own(ReplicaConfig config, Findings files, PeerAddresses addresses, InitialData data, Clock clock) {
+    public LocalFacts(ReplicaConfig config, Findings files, PeerAddresses addresses, InitialData data, Clock clock) {
         this.config = config;
         this.files = files;
         this.addresses = addresses;
@@ -46,6 +54,11 @@ public final class Own {
         this.isAuto = flags.state() == ClusterState.AUTO;
         this.listedUrls = flags.otherUrls();
         this.plan = InitialState.ofFlags(config);
+    }
+
+    /** The same facts, once the member has changed its record. */
+    public LocalFacts with(Findings later) {
+        return later.equals(files) ? this : new LocalFacts(config, later, addresses, data, clock);
     }
 
     /**
@@ -83,6 +96,27 @@ public final class Own {
         String state = flags.state().name().toLowerCase(Locale.ROOT);
         return "--initial-restore=" + data.source() + " --initial-cluster-state=" + state + " --initial-cluster="
                 + members.sorted().collect(Collectors.joining(","));
+    }
+
+    /** Of the initial members with these ids, in the order of the alphabet. */
+    Stream<String> namesOf(LongPredicate ids) {
+        return plan.members().stream()
+                .filter(member -> ids.test(member.memberId()))
+                .map(ClusterMember::name)
+                .sorted();
+    }
+
+    /**
+     * What a member answers that waits for anything but a founding or a rescue. It names no members and no data dir, so
+     * that no peer takes it for a part of a majority or of a founding.
+     *
+     * @param position of its log; null if it does not know what its files have
+     */
+    public ClusterMembers answerOnHold(@Nullable LogPosition position) {
+        WalIdentity identity = Objects.requireNonNullElse(files.logIdentity(), plan.identity());
+        LogPosition known = position == null && files.isEmpty() ? LogPosition.WITHOUT_DATA : position;
+        var sender = new Sender(identity.memberId(), ClusterIds.ofToken(flags.token()), Map.of(), known);
+        return new ClusterMembers(identity.clusterId(), List.of(), files.restoreId(), sender);
     }
 
     /** The only member that restores. It sends its data to the others, so that all have the same. */

@@ -9,10 +9,10 @@ import dev.binnacle.transport.Responder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** The peer port of a member that has no data and looks for its cluster. It only says that the member is empty. */
-public record EmptyMemberHandler(Supplier<Sender> sender, Consumer<byte[]> callers) implements PeerHandler {
+/** The peer port of a member that does not run. It only says what the member has. */
+public record WaitingMemberHandler(Supplier<ClusterMembers> answer, Consumer<byte[]> callers) implements PeerHandler {
     /** For a transport that only sends requests. */
-    public static final PeerHandler NONE = new EmptyMemberHandler(() -> Sender.UNKNOWN, introduction -> {});
+    public static final PeerHandler NONE = new WaitingMemberHandler(() -> ClusterMembers.ofEmptyMember(Sender.UNKNOWN), introduction -> {});
 
     @Override
     public void onCall(byte[] introduction) {
@@ -29,9 +29,10 @@ public record EmptyMemberHandler(Supplier<Sender> sender, Consumer<byte[]> calle
     }
 
     private ClusterMembers reply(boolean withFlags) {
-        Sender own = sender.get();
+        ClusterMembers whole = answer.get();
+        Sender own = whole.sender();
         Sender plain = new Sender(own.memberId(), own.plan(), own.dataDirs(), own.position());
-        return ClusterMembers.ofEmptyMember(withFlags ? own : plain);
+        return withFlags ? whole : new ClusterMembers(whole.clusterId(), whole.members(), whole.restoreId(), plain);
     }
 
     @Override
