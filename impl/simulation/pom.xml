@@ -52,6 +52,13 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-replication</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- Allocated bytes are counted in real members, because those of the simulation would hide them. -->
     <dependency>
       <groupId>dev.binnacle</groupId>

@@ -10,7 +10,7 @@
 (* - FirstStart: with the state new, an empty member that reaches no peer  *)
 (*   and has no backup founds a cluster.  That counts as no harm.          *)
 (* - Witness: a disk is lost only after all peers have met its member,     *)
-(*   unless their cluster was restored.                                    *)
+(*   unless their cluster was restored and another disk has its writes.    *)
 (* - SeenWrites: an order gives up the writes that only members have that  *)
 (*   do not answer, or only a backup that cannot be read.                  *)
 (* - FreshFlag: --force-new-cluster is an order, unless it has acted       *)
@@ -20,6 +20,7 @@
 (* - Names: a member is its name, its URLs and its token.  A cluster that  *)
 (*   has never met it, and that its flags do not list, has no claim to it. *)
 (*   Nor has a lone store without an order to one that serves with one.    *)
+(*   A confirmed order stops only the members that have met its member.    *)
 (* - Clocks: the time in the order of a rescue tells which data is older.  *)
 (* - Forward: no disk goes back in time.  The lineage judges that.         *)
 (*                                                                         *)
@@ -28,6 +29,7 @@
 (*   its log and its members at once.  Raft.tla and LostDisk.tla have it.  *)
 (* - Damaged files, and crashes within a step: StartRules and the          *)
 (*   simulation have them.                                                 *)
+(* - Revisions and watches: the stories have the undone restore.           *)
 (***************************************************************************)
 EXTENDS Serving, FiniteSets, TLC
 
@@ -38,7 +40,7 @@ CONSTANTS
   HasBackup,    \* whether there is a continuous backup
   Forgotten,    \* whether one member has had --force-new-cluster since an earlier recovery
   MaxWipes, MaxWrites, MaxChanges, MaxRestores, MaxRescues, MaxForces, MaxHistories,
-  MaxDelays     \* how many answers may be older than the others of their survey
+  MaxDelays     \* how many answers may be older than the others of their survey, or still pending
 
 VARIABLES world, used
 
@@ -47,9 +49,11 @@ Symmetry == Permutations(Member)
 \* h is the history, or 0.  The note is "", "rival", "doubted", "joined" until the first entry arrives, or "removed"
 \* if the history has removed the id of this disk.  flagged says that --force-new-cluster has acted, and that every run
 \* since has had it.  A founder of `promised` has recorded this empty disk.
-\* `kept` is what a rescue has set aside, with 0 so that it is never empty.
-Empty == [h |-> 0, log |-> {}, met |-> {}, note |-> "", flagged |-> FALSE, promised |-> 0, kept |-> {}]
-DiskOf(h, log) == [Empty EXCEPT !.h = h, !.log = log]
+\* `kept` is what a rescue has set aside, with 0 so that it is never empty.  An order has made a disk that isOrdered.
+\* hasHadLeader is kept only while the log is empty, because nothing asks for it later.
+Empty == [h |-> 0, log |-> {}, met |-> {}, note |-> "", flagged |-> FALSE, promised |-> 0, kept |-> {},
+          isOrdered |-> FALSE, hasHadLeader |-> FALSE]
+DiskOf(h, log) == [Empty EXCEPT !.h = h, !.log = log, !.isOrdered = log # {}]
 
 \* `log` has the acknowledged writes, and `base` those with which it began.  `from` is the history that was forced.
 \* The founders stand for the id of the cluster.  A restore with only --data-dir lacks the URLs of the flags.
@@ -59,12 +63,14 @@ History(kind, voters, log) ==
 
 NoRescue == [survivor |-> {}, listed |-> {}, after |-> 0]
 Silence == [kind |-> "silent"]
+Pending == [kind |-> "pending"]
 
 Voters(w, m) == w.history[w.disk[m].h].voters
 \* A function on the members.  TLC would evaluate it lazily, and then fails to apply a nested EXCEPT to it.
 Each(Value(_)) == TLCEval([m \in Member |-> Value(m)])
 
 Runs(w, m) == w.mode[m] \in {"runs", "follows"}
+IsUp(w, m) == w.mode[m] \notin {"off", "starts", "ended"}
 IsMember(w, m) == m \in Voters(w, m) /\ w.disk[m].note # "removed"
 IsJoined(w, m) == w.disk[m].note = "joined"
 Running(w, h) == {m \in Member : Runs(w, m) /\ w.disk[m].h = h /\ w.disk[m].note # "removed"}
@@ -75,9 +81,19 @@ HasQuorum(w, h) ==
   IsMajority(Running(w, h), w.history[h].voters) /\ w.history[h].base \subseteq LogOf(w, Running(w, h))
 Serves(w, m) == Runs(w, m) /\ HasQuorum(w, w.disk[m].h) /\ IsMember(w, m) /\ ~IsJoined(w, m)
 IsLone(w, m) == w.disk[m].h # 0 /\ Voters(w, m) = {m} /\ w.disk[m].met = {} /\ IsMember(w, m) /\ ~IsJoined(w, m)
+\* A client has written since the order that has made this disk.
+IsConfirmed(w, m) ==
+  LET d == w.disk[m]
+  IN d.h # 0 /\ w.history[d.h].kind # "founded" /\ d.isOrdered /\ d.note # "doubted" /\ d.log # w.history[d.h].base
 IsDue(w, m) == m \in w.rescue.listed /\ w.disk[m].h \in 1..w.rescue.after /\ ~IsJoined(w, m)
-ListOf(w, m) == IF m \in w.rescue.listed THEN w.rescue.listed ELSE IF ListsAll /\ m \notin w.alone THEN Member ELSE {m}
-StateOf(w, m) == IF m \in w.rescue.listed THEN "AUTO" ELSE State
+\* With the state existing, a member without entries has the list that etcdctl member add prints.
+ListOf(w, m) ==
+  LET listing == {h \in DOMAIN w.history : m \in w.history[h].voters}
+  IN IF m \in w.rescue.listed THEN w.rescue.listed
+     ELSE IF State = "EXISTING" /\ (w.disk[m].h = 0 \/ IsJoined(w, m)) /\ listing # {}
+          THEN w.history[CHOOSE h \in listing : \A k \in listing : k <= h].voters
+     ELSE IF ListsAll /\ m \notin w.alone THEN Member ELSE {m}
+IntentOf(w, m) == IF m \in w.rescue.listed THEN "AUTO" ELSE State
 
 \* Raft.  Members that run meet each other, and a majority brings all of them up to date.
 Replicate(w) ==
@@ -87,27 +103,62 @@ Replicate(w) ==
      IN IF ~Runs(w, m) \/ m \notin with THEN d
         ELSE IF ~HasQuorum(w, d.h) THEN [d EXCEPT !.met = @ \cup (with \ {m})]
         ELSE [d EXCEPT !.log = LogOf(w, with), !.met = (with \cup UNION {w.disk[n].met : n \in with}) \ {m},
-                       !.note = IF @ = "joined" THEN "" ELSE @])]
+                       !.note = IF @ = "joined" THEN "" ELSE @, !.hasHadLeader = LogOf(w, with) = {}])]
 
 -----------------------------------------------------------------------------
 \* The survey
 
+\* A member that waits for anything but a founding or a rescue is on hold.  One that has lost data does not know what its
+\* files have, and those of a removed one do not count.
 AnswerOf(w, n) ==
   LET d == w.disk[n]
-  IN IF Runs(w, n) THEN [kind |-> "cluster", h |-> d.h, log |-> d.log, met |-> d.met, of |-> w.history[d.h]]
-     ELSE IF w.mode[n] # "waits" THEN Silence
-     ELSE IF d.h = 0 THEN [kind |-> "empty", listed |-> ListOf(w, n), state |-> StateOf(w, n)]
-     ELSE IF IsDue(w, n) THEN [kind |-> "due", h |-> d.h, log |-> d.log]
-     ELSE Silence
+  IN IF Runs(w, n)
+     THEN [kind |-> "cluster", h |-> d.h, log |-> d.log, met |-> d.met, of |-> w.history[d.h],
+           isConfirmed |-> IsConfirmed(w, n)]
+     ELSE IF ~IsUp(w, n) THEN Silence
+     ELSE IF w.mode[n] = "waits" /\ d.h = 0 THEN [kind |-> "empty", listed |-> ListOf(w, n), intent |-> IntentOf(w, n)]
+     ELSE IF w.mode[n] = "waits" /\ IsDue(w, n) THEN [kind |-> "due", h |-> d.h, log |-> d.log]
+     ELSE [kind |-> "held", h |-> d.h, log |-> IF w.mode[n] = "removed" THEN {} ELSE d.log,
+           isKnown |-> w.mode[n] # "lost" \/ d.h = 0]
 
-\* Those of its list and of its data, and those that call it.
+\* Those of its list and of its data, those that call it, and the other members of the clusters that list it.
 Asked(w, m) ==
-  (ListOf(w, m) \cup w.witnesses[m] \cup (IF w.disk[m].h = 0 THEN {} ELSE Voters(w, m))
-   \cup UNION {Voters(w, n) : n \in {k \in Member : Runs(w, k) /\ m \in Voters(w, k)}}) \ {m}
+  LET listing == {n \in Member : Runs(w, n) /\ m \in Voters(w, n)}
+      first == ListOf(w, m) \cup w.witnesses[m] \cup (IF w.disk[m].h = 0 THEN {} ELSE Voters(w, m))
+               \cup (IF IsLone(w, m) \/ (ListOf(w, m) = {m} /\ w.mode[m] \notin {"lost", "paused"}) THEN listing ELSE {})
+  IN (first \cup UNION {Voters(w, n) : n \in first \cap listing}) \ {m}
 
+\* Clusters that were founded with the same flags have the same ids.
+HaveSameIds(w, h, k) ==
+  h # 0 /\ k # 0 /\ (h = k \/ (/\ w.history[h].kind = "founded" /\ w.history[k].kind = "founded"
+                               /\ w.history[h].founders = w.history[k].founders))
+
+HasFiles(answer) == answer.kind \in {"cluster", "due", "held"}
+HasData(answer) == HasFiles(answer) /\ (answer.log # {} \/ (answer.kind = "cluster" /\ answer.of.kind # "founded"))
+MayHaveData(answer) == HasData(answer) \/ (answer.kind = "held" /\ ~answer.isKnown)
+IsSilent(answer) == answer.kind \in {"silent", "pending", "held"}
+
+StateOf(w, m) ==
+  LET d == w.disk[m]
+      of == w.history[d.h]
+  IN CASE d.h = 0 -> "EMPTY"
+       [] IsJoined(w, m) -> "JOINED"
+       [] d.h # 0 /\ ~IsJoined(w, m) /\ ~IsLone(w, m) ->
+            IF d.log # {} \/ of.kind # "founded" THEN "SHARED" ELSE "SHARED_UNWRITTEN"
+       [] OTHER ->
+            IF d.note = "rival" THEN "STOPPED"
+            ELSE IF of.kind = "founded" THEN (IF d.log = {} THEN "LONE_UNWRITTEN" ELSE "LONE_WRITTEN")
+            ELSE IF IsConfirmed(w, m) THEN "ORDER_CONFIRMED" ELSE "ORDER_UNCONFIRMED"
+
+\* Beside data of clients, a store without any counts for nothing.
 Answers(w, m) ==
-  Each(LAMBDA n : IF w.delayed # <<>> /\ w.delayed[1] = m /\ w.delayed[2] = n THEN w.delayed[3]
-                  ELSE IF n \in Asked(w, m) THEN AnswerOf(w, n) ELSE Silence)
+  LET a == Each(LAMBDA n : IF w.delayed # <<>> /\ w.delayed[1] = m /\ w.delayed[2] = n THEN w.delayed[3]
+                           ELSE IF n \in Asked(w, m) THEN AnswerOf(w, n) ELSE Silence)
+      isBesideData == IF IsLone(w, m) THEN w.disk[m].log # {}
+                      ELSE /\ StateOf(w, m) \in {"EMPTY", "JOINED"} /\ w.mode[m] # "lost"
+                           /\ \E n \in Member : HasData(a[n])
+      Counts(n) == ~isBesideData \/ \E k \in Member : MayHaveData(a[k]) /\ HaveSameIds(w, a[k].h, a[n].h)
+  IN Each(LAMBDA n : IF a[n].kind = "cluster" /\ ~Counts(n) THEN [a[n] EXCEPT !.kind = "void"] ELSE a[n])
 
 Clusters(a) == {n \in Member : a[n].kind = "cluster"}
 Listing(a, m) == {n \in Clusters(a) : m \in a[n].of.voters}
@@ -116,19 +167,6 @@ Senders(a, h) == {n \in Clusters(a) : a[n].h = h}
 Adding(a, m) == {n \in Listing(a, m) \ Knowing(a, m) : m \in a[n].of.added}
 IsOfFlags(w, m, of) == of.founders = ListOf(w, m)
 
-StakeOf(w, m) ==
-  LET d == w.disk[m]
-      of == w.history[d.h]
-  IN CASE d.h = 0 -> "EMPTY"
-       [] IsJoined(w, m) -> "JOINED"
-       [] d.h # 0 /\ ~IsJoined(w, m) /\ ~IsLone(w, m) ->
-            IF d.log # {} THEN "SHARED" ELSE IF d.met = {} /\ of.kind = "founded" THEN "UNMET" ELSE "UNWRITTEN"
-       [] OTHER ->
-            IF d.note = "rival" THEN "STOPPED"
-            ELSE IF of.kind = "founded" THEN (IF d.log = {} THEN "UNUSED" ELSE "WRITTEN")
-            ELSE IF d.note # "doubted" /\ (of.kind = "rescued" \/ of.from # 0) /\ d.log # of.base THEN "CONFIRMED"
-            ELSE "ORDERED"
-
 Awaiting(w, m, a) ==
   IF IsJoined(w, m) THEN Listing(a, m) ELSE (Listing(a, m) \ Knowing(a, m)) \cup Senders(a, w.disk[m].promised)
 
@@ -136,85 +174,120 @@ Witnesses(w, m, a) ==
   {n \in Knowing(a, m) : /\ w.disk[m].promised # a[n].h
                          /\ \A k \in Clusters(a) \ Knowing(a, m) : a[k].h = a[n].h \/ a[k].of.kind = "founded"}
 
-EmptySees(w, m, a, sign) ==
-  CASE sign = "KNOWN" -> ~IsJoined(w, m) /\ Witnesses(w, m, a) # {}
-    [] sign = "ADDED" -> Adding(a, m) # {}
-    [] sign = "RECORDED" -> Senders(a, w.disk[m].promised) # {}
-    [] sign = "LISTED" -> Awaiting(w, m, a) # {}
-    [] sign = "TWO_CLUSTERS" -> Cardinality({a[n].h : n \in Clusters(a)}) > 1
-    [] sign = "OTHER_CLUSTER" ->
-         IF StateOf(w, m) = "EXISTING" THEN Clusters(a) # {} /\ Awaiting(w, m, a) = {}
-         ELSE \E n \in Clusters(a) : n \notin Listing(a, m) \/ ~IsOfFlags(w, m, a[n].of)
-    [] sign = "UNHEARD" ->
-         \E n \in Listing(a, m) \ Adding(a, m) :
-           ~IsJoined(w, m) /\ a[n].of.kind # "founded" /\ \E k \in a[n].of.voters \ {m} : a[k] = Silence
-    [] sign = "SILENT" ->
-         \E n \in ListOf(w, m) \ {m} :
-           n \notin Clusters(a) \ Knowing(a, m) /\ a[n] # [kind |-> "empty", listed |-> ListOf(w, m), state |-> "AUTO"]
-    [] sign = "UNCONFIRMED" -> StateOf(w, m) = "AUTO" /\ a # Answers([w EXCEPT !.delayed = <<>>], m)
-    [] sign = "OTHERS_FIRST" -> m \in w.rescue.listed \ w.rescue.survivor
-    [] sign = "BACKUP" -> IF m \in w.rescue.survivor THEN w.disk[m].kept = {} ELSE HasBackup
-    [] OTHER -> FALSE
+\* Has no data dir of m, and could found a cluster with it.
+Agrees(w, m, answer) ==
+  IF answer.kind \in {"cluster", "void"} THEN m \notin answer.met
+  ELSE answer = [kind |-> "empty", listed |-> ListOf(w, m), intent |-> "AUTO"]
 
-Replaced(w, m, a) ==
-  LET of == w.history[w.disk[m].h]
-  IN IF of.kind = "rescued" THEN Knowing(a, m) ELSE Senders(a, of.from)
+EmptySees(w, m, a, observation) ==
+  CASE observation = "KNOWN_WITH_OTHER_FILES" -> ~IsJoined(w, m) /\ Witnesses(w, m, a) # {}
+    [] observation = "ADDED" -> Adding(a, m) # {}
+    [] observation = "RECORDED" -> Senders(a, w.disk[m].promised) # {}
+    [] observation = "AWAITED" -> Awaiting(w, m, a) # {}
+    [] observation = "TWO_CLUSTERS" -> \E n, k \in Clusters(a) : ~HaveSameIds(w, a[n].h, a[k].h)
+    [] observation = "MEMBER_LIST_DIFFERS" ->
+         Clusters(a) # {} /\ \A n \in Awaiting(w, m, a) : a[n].of.voters # ListOf(w, m)
+    [] observation = "OTHER_CLUSTER" ->
+         \E n \in Member : a[n].kind \in {"cluster", "void"} /\ (m \notin a[n].of.voters \/ ~IsOfFlags(w, m, a[n].of))
+    [] observation = "RESTORED_PEER_SILENT" ->
+         \E n \in Listing(a, m) \ Adding(a, m) :
+           ~IsJoined(w, m) /\ a[n].of.kind # "founded" /\ \E k \in a[n].of.voters \ {m} : IsSilent(a[k])
+    [] observation = "DATA_WAITS" -> \E n \in Member : a[n].kind # "cluster" /\ MayHaveData(a[n])
+    [] observation = "FOUNDER_MISSING" -> \E n \in ListOf(w, m) \ {m} : ~Agrees(w, m, a[n])
+    [] observation = "FOUNDERS_CHANGED" -> a # Answers([w EXCEPT !.delayed = <<>>], m)
+    [] observation = "OTHER_FOUNDER_FIRST" ->
+         m \in w.rescue.listed \ w.rescue.survivor \/ \E n \in Member : a[n].kind \in {"cluster", "void"}
+    [] observation = "BACKUP_HAS_CLUSTER" -> IF m \in w.rescue.survivor THEN w.disk[m].kept = {} ELSE HasBackup
+    [] OTHER -> FALSE
 
 \* The assumption Names.
 Outranks(of, other) == of.kind # "founded" /\ other.kind = "founded"
 
-LoneSees(w, m, a, sign) ==
-  CASE sign = "EXPECTED" -> ListOf(w, m) # {m} \/ Listing(a, m) # {}
-    [] sign = "OTHER_URLS" -> ListOf(w, m) # {m} /\ ~w.history[w.disk[m].h].hasUrls
-    [] sign = "KNOWN" -> \E n \in Knowing(a, m) : a[n].of.founders = w.history[w.disk[m].h].founders
-    [] sign = "REPLACED" -> Replaced(w, m, a) # {}
-    [] sign = "MAJORITY" ->
-         \E n \in Listing(a, m) : IsMajority(Senders(a, a[n].h), a[n].of.voters) /\ n \in ListOf(w, m) \cup Knowing(a, m)
-    [] sign = "OTHER_STORE" ->
-         \E n \in Clusters(a) \cap ListOf(w, m) :
-           a[n].of.voters = {n} /\ a[n].log # {} /\ ~(Runs(w, m) /\ Outranks(w.history[w.disk[m].h], a[n].of))
-    [] OTHER -> FALSE
+HasUrls(w, m) == w.history[w.disk[m].h].hasUrls
+
+Replacing(w, m, a) == {n \in Clusters(a) \cap w.disk[m].met : a[n].isConfirmed /\ n \notin Listing(a, m) /\ a[n].h # w.disk[m].h}
+
+\* A member that waits beside the store that has replaced it remembers that when the store falls silent.
+StoreSees(w, m, a, observation) ==
+  LET h == w.disk[m].h
+      listed == ListOf(w, m) \ {m}
+  IN CASE observation = "FLAGS_LIST_OTHERS" -> listed # {} /\ IntentOf(w, m) # "EXISTING"
+       [] observation = "EXPECTED" -> Listing(a, m) # {}
+       [] observation = "DATA_ELSEWHERE" ->
+            \E n \in IF IsLone(w, m) THEN listed ELSE Voters(w, m) :
+              HasData(a[n]) /\ (IsLone(w, m) \/ a[n].kind = "due" \/ ~HaveSameIds(w, a[n].h, h))
+       [] observation = "TWIN_POSSIBLE" ->
+            /\ ~HasUrls(w, m) /\ ~Runs(w, m) /\ m \notin w.forced
+            /\ \E n \in listed : IsSilent(a[n]) \/ MayHaveData(a[n])
+       [] observation = "OWN_CLUSTER_CALLS" -> \E n \in Knowing(a, m) : a[n].of.founders = w.history[h].founders
+       [] observation = "OUTVOTED" ->
+            \E n \in Listing(a, m) : /\ IsMajority({k \in Clusters(a) : HaveSameIds(w, a[k].h, a[n].h)}, a[n].of.voters)
+                                     /\ n \in listed \cup Knowing(a, m)
+       [] observation = "OTHER_LONE_STORE" ->
+            \E n \in Clusters(a) \cap listed :
+              a[n].of.voters = {n} /\ a[n].log # {} /\ ~(Runs(w, m) /\ Outranks(w.history[h], a[n].of))
+       [] observation = "OTHER_STORE_RUNS" -> \E n \in Member : MayHaveData(a[n])
+       [] observation = "REPLACED" -> Replacing(w, m, a) # {} \/ \E n \in w.witnesses[m] : IsSilent(a[n])
+       [] OTHER -> FALSE
 
 \* The data of another cluster, or of another restore, never replaces the files of a member.
 IsSource(w, m, answer) ==
   LET h == w.disk[m].h
   IN h \in {0, answer.h} \/ (w.history[h].kind = "founded" /\ w.history[h].founders = answer.of.founders)
 
-LossSees(w, m, a, sign) ==
-  CASE sign = "SILENT" -> \A n \in w.witnesses[m] : a[n] = Silence
-    [] sign = "RETRACTED" ->
+LossSees(w, m, a, observation) ==
+  CASE observation = "WITNESSES_SILENT" -> \A n \in w.witnesses[m] : a[n].kind \notin {"cluster", "pending"}
+    [] observation = "WITNESS_RETRACTED" ->
          \E n \in w.witnesses[m] :
-           \/ a[n].kind = "empty"
+           \/ a[n].kind \in {"empty", "due"}
            \/ n \in Clusters(a) \ Knowing(a, m) /\ (n \in Listing(a, m) => IsSource(w, m, a[n]))
            \/ w.disk[m].h = 0 /\ \E k \in Listing(a, m) \ Knowing(a, m) :
                                    a[k].of.kind # "founded" /\ k \notin Senders(a, w.disk[n].h)
     [] OTHER -> FALSE
 
-IsAhead(answer, h, log) == answer.kind \in {"cluster", "due"} /\ answer.h = h /\ ~(answer.log \subseteq log)
+IsAhead(w, answer, h, log) ==
+  /\ answer.kind \in {"cluster", "due"} /\ ~(answer.log \subseteq log)
+  /\ answer.h = h \/ (log = {} /\ HaveSameIds(w, answer.h, h))
 IsBackupAhead(w, m) ==
   HasBackup /\ w.isBackupUp /\ ~IsLone(w, m) /\ w.backup.h = w.disk[m].h /\ ~(w.backup.log \subseteq w.disk[m].log)
 
-ForcedSees(w, m, a, sign) ==
-  CASE sign = "MAJORITY" -> Senders(a, w.disk[m].h) # {} /\ IsMajority(Senders(a, w.disk[m].h) \cup {m}, Voters(w, m))
-    [] sign = "NEWER" -> \E n \in Member : IsAhead(a[n], w.disk[m].h, w.disk[m].log)
-    [] sign = "BACKUP" -> IsBackupAhead(w, m)
-    [] OTHER -> FALSE
+ForcedSees(w, m, a, observation) ==
+  LET peers == Senders(a, w.disk[m].h) \cap Knowing(a, m)
+  IN CASE observation = "COMPLETES_MAJORITY" -> peers # {} /\ IsMajority(Senders(a, w.disk[m].h) \cup {m}, Voters(w, m))
+       [] observation = "PEER_IS_NEWER" -> \E n \in peers : IsAhead(w, a[n], w.disk[m].h, w.disk[m].log)
+       [] observation = "BACKUP_IS_NEWER" -> IsBackupAhead(w, m)
+       [] OTHER -> FALSE
 
-RescuedSees(w, m, a, sign) ==
+RescuedSees(w, m, a, observation) ==
   LET all == [a EXCEPT ![m] = [kind |-> "due", h |-> w.disk[m].h, log |-> w.disk[m].log]]
       survivor == all[CHOOSE n \in w.rescue.survivor : TRUE]
       hasMajority == IsMajority(Senders(a, w.disk[m].h), Voters(w, m))
-  IN CASE sign = "MAJORITY" -> hasMajority
-       [] sign = "RUNNING" -> hasMajority \/ Clusters(a) \cap w.rescue.listed # {}
-       [] sign = "NEWER" -> survivor.kind = "due" /\ \E n \in Member : IsAhead(all[n], survivor.h, survivor.log)
-       [] sign = "NO_SOURCE" -> survivor.kind = "empty"
-       [] sign = "SILENT" -> \E n \in w.rescue.listed : all[n] = Silence
-       [] sign = "OTHERS_FIRST" -> m \in w.rescue.survivor /\ \E n \in w.rescue.listed : a[n].kind = "due"
-       [] sign = "BACKUP" -> IsBackupAhead(w, m)
+      isAnyMissing == \E n \in w.rescue.listed :
+                        all[n].kind # "due" /\ all[n] # [kind |-> "empty", listed |-> w.rescue.listed, intent |-> "AUTO"]
+  IN CASE observation = "CAN_FOLLOW" -> hasMajority
+       [] observation = "OTHERS_RUN" -> hasMajority \/ Clusters(a) \cap w.rescue.listed # {}
+       [] observation = "SURVIVOR_OUTDATED" ->
+            /\ survivor.kind = "due"
+            /\ \E n \in Member : IsAhead(w, all[n], survivor.h, survivor.log) /\ (n \in w.rescue.listed => ~isAnyMissing)
+       [] observation = "SURVIVOR_EMPTY" -> survivor.kind = "empty"
+       [] observation = "PARTICIPANT_MISSING" -> isAnyMissing
+       [] observation = "OTHER_SETS_ASIDE_FIRST" ->
+            m \in w.rescue.survivor /\ \E n \in w.rescue.listed : a[n].kind = "due"
+       [] observation = "BACKUP_IS_NEWER" -> IsBackupAhead(w, m)
        [] OTHER -> FALSE
 
+\* A test replaces this, to give each decision with its input to the code.
+Noted(w, m, a, state, intent, rule) == TRUE
+
+\* While an answer is pending, a member neither waits nor exits, but asks on.
+ActionOf(w, m, a, state, intent, Sees(_, _, _, _)) ==
+  LET isPending == \E n \in Member : a[n] = Pending
+      rule == Decide(state, intent,
+                     LAMBDA observation : IF observation = "ANSWER_PENDING" THEN isPending ELSE Sees(w, m, a, observation))
+  IN IF Noted(w, m, a, state, intent, rule) /\ isPending /\ rule[2] \in {"WAIT", "EXIT"} THEN "ASK" ELSE rule[2]
+
 -----------------------------------------------------------------------------
-\* What a member does.  `harm` records that it has given up a write without an order that names the cluster.
+\* What a member does.  `broken` records the properties that one of its steps has broken.
 
 SetMode(w, members, mode) ==
   [w EXCEPT !.mode = Each(LAMBDA m : IF m \in members THEN mode ELSE w.mode[m]),
@@ -222,8 +295,11 @@ SetMode(w, members, mode) ==
 Mode(w, m, mode) == SetMode(w, {m}, mode)
 Lose(w, m, mode, witnesses) == [w EXCEPT !.mode[m] = mode, !.witnesses[m] = witnesses]
 \* With auto, a member that learns of its removal waits until it is added again.
-Remove(w, members) == SetMode(SetMode(w, members, "ended"), {m \in members : StateOf(w, m) = "AUTO"}, "removed")
-Harm(w, isHarm) == [w EXCEPT !.harm = @ \/ isHarm]
+Remove(w, members) == SetMode(SetMode(w, members, "ended"), {m \in members : IntentOf(w, m) = "AUTO"}, "removed")
+Break(w, property, isBroken) == IF isBroken THEN [w EXCEPT !.broken = @ \cup {property}] ELSE w
+Harm(w, isHarm) == Break(w, "NoWriteGivenUp", isHarm)
+\* Its files have data of clients, and it runs or waits.
+IsUpWithData(w, m) == IsUp(w, m) /\ w.mode[m] # "removed" /\ w.disk[m].log # {}
 Run(w, m) == [Mode(w, m, "runs") EXCEPT !.disk[m].flagged = @ /\ m \in w.forced]
 Begin(w, m, history) ==
   [w EXCEPT !.history = Append(@, history), !.disk[m] = DiskOf(Len(w.history) + 1, history.log)]
@@ -234,21 +310,22 @@ Join(w, m, h, note) ==
 
 Found(w, m) ==
   LET listed == ListOf(w, m)
-      isAuto == StateOf(w, m) = "AUTO"
+      isAuto == IntentOf(w, m) = "AUTO"
       isRescue == m \in w.rescue.survivor
       begun == Begin(w, m, History(IF isRescue THEN "rescued" ELSE "founded", listed, w.disk[m].kept))
       recorded == [begun EXCEPT !.disk = Each(LAMBDA n :
                      IF ~isAuto \/ n \notin listed THEN begun.disk[n]
                      ELSE IF n = m THEN [begun.disk[n] EXCEPT !.met = listed \ {m}]
                      ELSE [begun.disk[n] EXCEPT !.promised = Len(begun.history)])]
-  IN Harm(Run(recorded, m), ~isRescue /\ (HasBackup \/ (isAuto /\ LogOf(w, listed) # {})))
+  IN Break(Harm(Run(recorded, m), ~isRescue /\ (HasBackup \/ (isAuto /\ LogOf(w, listed) # {}))),
+           "WaitingIsNotOff", w.delayed = <<>> /\ \E n \in listed : IsUpWithData(w, n))
 
 \* A founder writes the first entries from its flags.  Any other member has to receive them, and keeps its ids.
 ActEmpty(w, m, a) ==
-  LET action == Decide(StakeOf(w, m), StateOf(w, m), LAMBDA sign : EmptySees(w, m, a, sign))[2]
+  LET action == ActionOf(w, m, a, StateOf(w, m), IntentOf(w, m), EmptySees)
       h == Newest(a, IF Adding(a, m) # {} THEN Adding(a, m) ELSE Awaiting(w, m, a))
       isFounder == /\ Adding(a, m) = {} /\ w.history[h].kind = "founded"
-                   /\ StateOf(w, m) = "NEW" \/ w.disk[m].promised = h
+                   /\ IntentOf(w, m) = "NEW" \/ w.disk[m].promised = h
   IN CASE action = "FOUND" -> Found(w, m)
        [] action = "JOIN" -> IF IsJoined(w, m) THEN Run(w, m) ELSE Join(w, m, h, IF isFounder THEN "" ELSE "joined")
        [] action = "HEAL" -> Lose(w, m, "lost", Witnesses(w, m, a))
@@ -257,55 +334,60 @@ ActEmpty(w, m, a) ==
 
 \* The leader gives out a generation only with a majority of the others.
 ActLost(w, m, a) ==
-  LET action == Decide(IF w.mode[m] = "paused" THEN "PAUSED" ELSE "LOST", StateOf(w, m),
-                       LAMBDA sign : LossSees(w, m, a, sign))[2]
+  LET action == ActionOf(w, m, a, IF w.mode[m] = "paused" THEN "PAUSED" ELSE "LOST", IntentOf(w, m), LossSees)
       healers == {n \in Listing(a, m) : /\ Senders(a, a[n].h) \cap Knowing(a, m) # {} /\ IsSource(w, m, a[n])
                                         /\ HasQuorum(w, a[n].h) /\ m \in w.history[a[n].h].voters}
   IN IF action = "REOPEN" THEN Mode(w, m, "starts") ELSE IF healers = {} THEN w ELSE Join(w, m, Newest(a, healers), "")
 
 ActRemoved(w, m, a) ==
   LET adding == Adding(a, m) \cap Senders(a, w.disk[m].h)
-      action == Decide("REMOVED", "AUTO", LAMBDA sign : adding # {})[2]
+      action == ActionOf(w, m, a, "REMOVED", "AUTO", LAMBDA any, member, answers, observation : adding # {})
   IN IF action = "JOIN" THEN Join(w, m, Newest(a, adding), "joined") ELSE w
 
 ActLone(w, m, a) ==
-  LET action == Decide(StakeOf(w, m), StateOf(w, m), LAMBDA sign : LoneSees(w, m, a, sign))[2]
-      former == {n \in Replaced(w, m, a) : Runs(w, n) /\ w.disk[n].h = a[n].h}
-  IN CASE action = "SERVE" -> IF Runs(w, m) THEN w ELSE Run(w, m)
+  LET state == StateOf(w, m)
+      action == ActionOf(w, m, a, state, IntentOf(w, m), StoreSees)
+      isAloneWithData == \A n \in Member \ {m} : w.disk[n].h = 0 \/ w.history[w.disk[n].h].log = {}
+      hasTwin == /\ ~HasUrls(w, m) /\ state = "ORDER_UNCONFIRMED" /\ m \notin w.forced /\ w.delayed = <<>>
+                 /\ \E n \in ListOf(w, m) \ {m} : w.disk[n].h # 0 /\ ~HasUrls(w, n)
+  IN CASE action \in {"SERVE", "WARN"} -> IF Runs(w, m) THEN w ELSE Break(Run(w, m), "OneStore", hasTwin)
        [] action = "SET_ASIDE" -> Drop(w, m)
-       [] action = "STOP" -> [w EXCEPT !.mode[m] = "waits", !.disk[m].note = "rival"]
-       [] action = "YIELD" -> [w EXCEPT !.mode[m] = "waits", !.disk[m].note = "doubted"]
-       [] action = "DISMISS" ->
-            Harm(Run(Remove(w, former), m),
-                 ~w.history[w.disk[m].h].isOrder /\ ~(LogOf(w, former) \subseteq w.disk[m].log))
-       [] OTHER -> Mode(w, m, "waits")
+       [] action = "STOP" ->
+            Break([w EXCEPT !.mode[m] = "waits", !.disk[m].note = "rival"],
+                  "EmptyStoreGivesWay", isAloneWithData /\ w.delayed = <<>>)
+       [] action = "WAIT" -> Mode(w, m, "waits")
+       [] OTHER -> w
 
 Force(w, m, a) ==
   LET d == w.disk[m]
       of == w.history[d.h]
       isAlone == of.voters = {m}
+      isDoubted == d.flagged /\ (d.note = "doubted" \/ ~isAlone)
+      isSameOrder == d.isOrdered /\ d.note # "rival" /\ (d.note = "doubted") = isDoubted
       forced == IF isAlone THEN [w EXCEPT !.history[d.h] = [of EXCEPT !.kind = IF @ = "founded" THEN "forced" ELSE @,
+                                                                      !.base = IF isSameOrder THEN @ ELSE d.log,
                                                                       !.isOrder = @ \/ ~d.flagged]]
                 ELSE Begin(w, m, [History("forced", {m}, d.log)
                                     EXCEPT !.from = d.h, !.founders = of.founders, !.isOrder = ~d.flagged])
-      isDoubted == d.flagged /\ (d.note = "doubted" \/ ~isAlone)
   IN Harm([forced EXCEPT !.disk[m].note = IF isDoubted THEN "doubted" ELSE "", !.disk[m].flagged = TRUE,
-                         !.disk[m].met = {}, !.mode[m] = "waits"],
+                         !.disk[m].met = {}, !.disk[m].isOrdered = TRUE, !.mode[m] = "waits"],
           IsBackupAhead(w, m) \/ ~(UNION {a[n].log : n \in Senders(a, d.h)} \subseteq d.log))
 
 ActForced(w, m, a) ==
-  LET action == Decide("SHARED", "FORCE", LAMBDA sign : ForcedSees(w, m, a, sign))[2]
+  LET action == ActionOf(w, m, a, "SHARED", "FORCE", ForcedSees)
   IN CASE action = "SERVE" -> Run(w, m)
        [] action = "EXIT" -> Mode(w, m, "ended")
-       [] OTHER -> Force(w, m, a)
+       [] action = "FORCE" -> Force(w, m, a)
+       [] OTHER -> w
 
 ActRescued(w, m, a) ==
   LET d == w.disk[m]
       isSurvivor == m \in w.rescue.survivor
-      action == Decide(IF w.mode[m] = "follows" THEN "FOLLOWING" ELSE "SHARED", IF isSurvivor THEN "SURVIVE" ELSE "RESCUE",
-                       LAMBDA sign : RescuedSees(w, m, a, sign))[2]
+      action == ActionOf(w, m, a, IF w.mode[m] = "follows" THEN "FOLLOWING" ELSE "SHARED",
+                         IF isSurvivor THEN "SURVIVE" ELSE "RESCUE", RescuedSees)
       isLeftBehind(n) == w.disk[n].h = d.h /\ w.mode[n] = "waits" /\ ~(d.log \subseteq w.disk[n].log)
   IN CASE action = "SERVE" -> Mode(w, m, "follows")
+       [] action = "ASK" -> w
        [] action = "SET_ASIDE" ->
             Harm([w EXCEPT !.disk[m] = [Empty EXCEPT !.kept = d.log \cup {0}], !.mode[m] = "waits"],
                  IF isSurvivor THEN IsBackupAhead(w, m) ELSE \E n \in w.rescue.survivor : isLeftBehind(n))
@@ -319,13 +401,25 @@ Meet(w, m) ==
                     ELSE IF w.history[d.h].kind # "founded" THEN "PRE_RESTORE"
                     ELSE IF m \in w.disk[n].met THEN "STRANGER"
                     ELSE IF w.history[w.disk[n].h].kind # "founded" THEN "PEER_RESTORED" ELSE "MATCHING"
-      stake == IF IsJoined(w, m) THEN (IF d.met = {} THEN "UNMET" ELSE "UNWRITTEN") ELSE StakeOf(w, m)
-      Causing(action) == {n \in peers : Admit(stake, contact(n)) = action}
+      state == IF d.log # {} THEN "SHARED" ELSE IF d.met = {} THEN "UNMET" ELSE "SHARED_UNWRITTEN"
+      Causing(action) == {n \in peers : Admit(state, contact(n)) = action}
   IN IF ~IsMember(w, m) THEN Remove(w, {m})
      ELSE IF Causing("HEAL") # {} THEN Lose(w, m, "lost", Causing("HEAL"))
      ELSE IF Causing("PAUSE") # {} THEN Lose(w, m, "paused", Causing("PAUSE"))
      \* Founders with the same flags write the same first entries, so an UNMET one may as well join the other.
-     ELSE IF Causing("SET_ASIDE") # {} \/ (stake = "UNMET" /\ Causing("SERVE") # {}) THEN Drop(w, m) ELSE w
+     ELSE IF Causing("SET_ASIDE") # {} \/ (state = "UNMET" /\ Causing("SERVE") # {}) THEN Drop(w, m) ELSE w
+
+\* A member with peers asks those that refuse it.  A forced one instead tells those that it has removed.
+ActShared(w, m, a) ==
+  LET action == ActionOf(w, m, a, StateOf(w, m), IntentOf(w, m), StoreSees)
+      replacing == Replacing(w, m, a)
+      isLoss == \E n \in replacing : ~a[n].of.isOrder /\ ~(w.disk[m].log \subseteq a[n].log)
+  IN CASE action = "SET_ASIDE" -> Drop(w, m)
+       [] action = "WAIT" /\ replacing = {} -> w
+       [] action = "WAIT" /\ replacing # {} ->
+            Harm(IF \E n \in replacing : a[n].of.from = w.disk[m].h THEN Remove(w, {m})
+                 ELSE Lose(w, m, "waits", replacing), isLoss)
+       [] OTHER -> IF Runs(w, m) THEN Meet(w, m) ELSE Run(w, m)
 
 \* A start, or the end of another survey.  New flags count only from the next start on.
 \* A member that joins may stop again before it has received anything.
@@ -337,7 +431,8 @@ Act(w, m) ==
               ELSE IF IsDue(w, m) /\ w.mode[m] # "runs" THEN ActRescued(w, m, a)
               ELSE IF m \in w.forced /\ w.mode[m] \in {"off", "starts"} /\ IsMember(w, m) THEN ActForced(w, m, a)
               ELSE IF IsLone(w, m) THEN ActLone(w, m, a)
-              ELSE IF Runs(w, m) THEN Meet(w, m) ELSE Run(w, m)
+              ELSE IF w.mode[m] \in {"off", "starts"} THEN Run(w, m)
+              ELSE IF IsJoined(w, m) THEN Meet(w, m) ELSE ActShared(w, m, a)
       fresh == [next EXCEPT !.delayed = IF @ # <<>> /\ @[1] = m THEN <<>> ELSE @]
   IN IF IsJoined(next, m) /\ ~Runs(w, m) THEN fresh ELSE Replicate(fresh)
 
@@ -365,23 +460,26 @@ RemoveId(w, h, m) ==
 
 Write(w, h, write) ==
   [w EXCEPT !.history[h].log = @ \cup {write},
-            !.disk = Each(LAMBDA m : [w.disk[m] EXCEPT !.log = IF m \in Running(w, h) THEN @ \cup {write} ELSE @]),
+            !.disk = Each(LAMBDA m : [w.disk[m] EXCEPT !.log = IF m \in Running(w, h) THEN @ \cup {write} ELSE @,
+                                                  !.hasHadLeader = @ /\ m \notin Running(w, h)]),
             !.backup = IF HasBackup /\ w.isBackupUp /\ @.h = h THEN [@ EXCEPT !.log = w.history[h].log \cup {write}] ELSE @]
 
 \* The assumption Witness.
 MayLoseDisk(w, m) ==
   LET h == w.disk[m].h
-  IN h # 0 /\ \/ w.history[h].kind = "restored" /\ m \notin w.history[h].added
+  IN h # 0 /\ \/ /\ w.history[h].kind = "restored" /\ m \notin w.history[h].added
+                 /\ w.history[h].log \subseteq LogOf(w, {n \in Member \ {m} : w.disk[n].h = h})
               \/ \A n \in Member \ {m} : w.disk[n].h = h => m \in w.disk[n].met
 
 Init ==
   /\ \E forced \in IF Forgotten THEN {{m} : m \in Member} ELSE {{}},
         founders \in IF ListsAll THEN {Member} ELSE {{m} : m \in Member} :
        world = [mode |-> [m \in Member |-> "runs"],
-                disk |-> [m \in Member |-> [DiskOf(1, {1}) EXCEPT !.met = Member \ {m}, !.flagged = m \in forced]],
+                disk |-> [m \in Member |-> [DiskOf(1, {1}) EXCEPT !.met = Member \ {m}, !.flagged = m \in forced,
+                                                             !.isOrdered = FALSE]],
                 history |-> <<[History("founded", Member, {1}) EXCEPT !.founders = founders]>>,
                 forced |-> forced, rescue |-> NoRescue, backup |-> [h |-> 1, log |-> {1}], isBackupUp |-> TRUE,
-                witnesses |-> [m \in Member |-> {}], alone |-> {}, delayed |-> <<>>, harm |-> FALSE]
+                witnesses |-> [m \in Member |-> {}], alone |-> {}, delayed |-> <<>>, broken |-> {}]
   /\ used = [wipes |-> 0, writes |-> 0, changes |-> 0, restores |-> 0, rescues |-> 0, forces |-> 0, delays |-> 0]
 
 Step(next) == world' = next /\ Len(world'.history) <= MaxHistories
@@ -401,8 +499,8 @@ Next ==
              \/ \E voters \in {{m}, Member} : Counted("restores", MaxRestores, Restore(world, {m}, voters, {1}))
        \/ \E listed \in {{m}, Member} : Counted("rescues", MaxRescues, Rescue(world, m, listed))
        \/ /\ world.delayed = <<>> /\ (world.disk[m].h = 0 \/ m \in world.forced \/ IsDue(world, m) \/ IsLone(world, m))
-          /\ \E n \in Member \ {m} :
-               Counted("delays", MaxDelays, [world EXCEPT !.delayed = <<m, n, Answers(world, m)[n]>>])
+          /\ \E n \in Asked(world, m) : \E answer \in {AnswerOf(world, n), Pending} :
+               Counted("delays", MaxDelays, [world EXCEPT !.delayed = <<m, n, answer>>])
   \/ IsOff(Member) /\ Counted("restores", MaxRestores, Restore(world, Member, Member, {1}))
   \/ \E h \in DOMAIN world.history :
        /\ HasQuorum(world, h) /\ \A m \in Running(world, h) : ~IsJoined(world, m)
@@ -421,7 +519,7 @@ Spec == Init /\ [][Next]_<<world, used>>
 
 \* No acknowledged write is given up, unless an operator's order names that cluster.
 NoWriteGivenUp ==
-  /\ ~world.harm
+  /\ "NoWriteGivenUp" \notin world.broken
   /\ \A m \in Member : Serves(world, m) => world.history[world.disk[m].h].log \subseteq world.disk[m].log
 
 Restless(w) == {m \in Member : w.mode[m] \notin {"off", "ended"} /\ Act(w, m) # w}
@@ -430,15 +528,40 @@ Restless(w) == {m \in Member : w.mode[m] \notin {"off", "ended"} /\ Act(w, m) # 
 IsSettled == world.delayed = <<>> /\ (\A m \in Member : world.mode[m] # "off") /\ Restless(world) = {}
 
 \* Once the members can talk, no member serves beside another store that has it as a member too.
-\* Members that were each restored without URLs, and of which one lists the other, do not even serve for a moment.
+\* Of members that were each restored without URLs, none that lists another one begins to serve.
 OneStore ==
-  \A m, n \in Member :
-    Serves(world, m) /\ Serves(world, n) /\ world.disk[m].h # world.disk[n].h =>
-      /\ \/ m \in Voters(world, n) /\ (m \in world.disk[n].met \/ n \in ListOf(world, m))
-         \/ /\ IsLone(world, m) /\ IsLone(world, n) /\ m \in ListOf(world, n)
-            /\ ~Outranks(world.history[world.disk[n].h], world.history[world.disk[m].h])
-         => ~IsSettled
-      /\ m \in ListOf(world, n) => world.history[world.disk[m].h].hasUrls \/ world.history[world.disk[n].h].hasUrls
+  /\ "OneStore" \notin world.broken
+  /\ IsSettled => \A m, n \in Member :
+       Serves(world, m) /\ Serves(world, n) /\ world.disk[m].h # world.disk[n].h =>
+         /\ m \in Voters(world, n) => m \notin world.disk[n].met /\ (n \in ListOf(world, m) => IsConfirmed(world, m))
+         /\ IsLone(world, m) /\ IsLone(world, n) /\ m \in ListOf(world, n) /\ world.disk[m].log # {} =>
+              IsConfirmed(world, n) \/ Outranks(world.history[world.disk[n].h], world.history[world.disk[m].h])
+
+\* A store that began empty, and has never had a leader, shows nothing.  A leader needs a majority that has met.
+NothingShownBeforeLeader ==
+  \A m \in Member :
+    LET d == world.disk[m]
+    IN Runs(world, m) /\ d.log = {} /\ MayShow(d.log # {}, d.hasHadLeader) =>
+         IsMajority(d.met \cup {m}, Voters(world, m)) \/ world.history[d.h].added # {}
+
+\* A store in which no client has written stops no member with data, and does not serve beside one that it lists.
+EmptyStoreGivesWay ==
+  /\ "EmptyStoreGivesWay" \notin world.broken
+  /\ IsSettled => \A m \in Member :
+       /\ Serves(world, m) /\ world.history[world.disk[m].h].log = {} =>
+            \A n \in Voters(world, m) \cup (IF IsLone(world, m) THEN ListOf(world, m) ELSE {}) : ~IsUpWithData(world, n)
+       /\ /\ IsLone(world, m) /\ IsUpWithData(world, m) /\ world.disk[m].note # "rival" /\ ~IsDue(world, m)
+          /\ \A n \in Member \ {m} : world.mode[n] \in {"runs", "waits"} /\ world.disk[n].log = {} /\ ~IsJoined(world, n)
+          => Serves(world, m)
+
+\* No member begins a cluster while a member of its list has data and runs, whatever that one waits for.
+WaitingIsNotOff == "WaitingIsNotOff" \notin world.broken
+
+\* Once a client has written under an order, that store serves through restarts, and its former members do not.
+ConfirmedOrderServes ==
+  IsSettled => \A m \in Member :
+    IsLone(world, m) /\ IsConfirmed(world, m) /\ ~IsDue(world, m) =>
+      Serves(world, m) /\ \A n \in Member \ {m} : m \in world.disk[n].met => ~Serves(world, n)
 
 RECURSIVE Settle(_, _)
 Settle(w, stepCount) ==
@@ -454,16 +577,16 @@ KeepData(w, m) ==
       peers == {n \in Member : w.disk[n].h = d.h}
       newest == CHOOSE n \in peers : w.disk[n].log = LogOf(w, peers) /\ ~IsJoined(w, n)
       withoutJoined == [w EXCEPT !.disk = Each(LAMBDA n : IF n \in peers /\ IsJoined(w, n) THEN Empty ELSE w.disk[n])]
-  IN IF StakeOf(w, m) = "STOPPED" /\ ~IsDue(w, m) THEN [Only(w, {m}) EXCEPT !.forced = {m}]
+  IN IF StateOf(w, m) = "STOPPED" /\ ~IsDue(w, m) THEN [Only(w, {m}) EXCEPT !.forced = {m}]
      ELSE IF IsLone(w, m) /\ ~IsDue(w, m)
-          THEN [SetMode(w, Member \ {m}, "off") EXCEPT !.alone = IF w.history[d.h].hasUrls THEN @ ELSE @ \cup {m}]
+          THEN [SetMode([w EXCEPT !.rescue = NoRescue], Member \ {m}, "off") EXCEPT !.alone = IF w.history[d.h].hasUrls THEN @ ELSE @ \cup {m}]
      ELSE IF \E n \in peers : Serves(w, n)
           THEN IF IsMember(w, m) THEN Mode(Unflagged(w), m, "starts")
                ELSE Mode(Add([Unflagged(w) EXCEPT !.disk[m] = Empty], d.h, m), m, "starts")
      ELSE IF IsBackupAhead(Unflagged(w), newest) THEN Only(Restore(Unflagged(w), peers, peers, w.backup.log), peers)
      ELSE Only(Rescue(Unflagged(withoutJoined), newest, peers), peers)
 
-\* An empty member is added to the store that serves.  If there is none, the data that is left comes first.
+\* An empty member is added to a store that serves, and other stores are stopped.  If none serves, the data comes first.
 \* One that has joined, and has exited because its cluster was off, is only started again.
 WayOut(w, m) ==
   LET serving == {n \in Member : Serves(w, n)}
@@ -473,14 +596,15 @@ WayOut(w, m) ==
   IN IF early # {} THEN SetMode(w, early, "starts")
      ELSE IF m \in withData THEN KeepData(w, m)
      ELSE IF serving # {}
-          THEN Mode(Add([Unflagged(w) EXCEPT !.disk[m] = IF IsJoined(w, m) THEN Empty ELSE @],
-                        w.disk[CHOOSE n \in serving : TRUE].h, m), m, "starts")
+          THEN LET h == w.disk[CHOOSE n \in serving : TRUE].h
+                   others == SetMode(Unflagged(w), {n \in withData : w.disk[n].h # h}, "off")
+               IN Mode(Add([others EXCEPT !.disk[m] = IF IsJoined(w, m) THEN Empty ELSE @], h, m), m, "starts")
      ELSE IF withData # {} THEN KeepData(w, CHOOSE n \in withData : TRUE)
      ELSE Only(Restore(Unflagged(w), Member, Member, kept \cup w.backup.log), Member)
 
 RECURSIVE Escapes(_, _, _, _)
 Escapes(w, m, writes, stepCount) ==
-  IF Serves(w, m) THEN writes \subseteq w.disk[m].log /\ ~w.harm
+  IF Serves(w, m) THEN writes \subseteq w.disk[m].log /\ "NoWriteGivenUp" \notin w.broken
   ELSE stepCount > 0 /\ Escapes(Settle(WayOut(w, m), 20), m, writes, stepCount - 1)
 
 \* From each wait, at most three steps of the manual lead to service, with all writes that its cluster has left.

@@ -1,140 +1,110 @@
 ------------------------------ MODULE Serving ------------------------------
 (***************************************************************************)
-(* Whether a member founds, joins, heals, waits or serves, as a function of *)
-(* its own files (the stake), its flags (the order), and the signs that a  *)
-(* survey of its peers shows.  Identity.tla checks what follows from it.   *)
-(* ServingRules is the code, and a test compares the two on all inputs.    *)
+(* Whether a member founds, joins, heals, waits or serves, as a function   *)
+(* of its state, its flags, and what it observes when it asks its peers.   *)
+(* Identity.tla defines the observations, and checks what follows.         *)
+(* ServingRules is the code.  It has the meaning of each name and the      *)
+(* reason for each rule, and a test compares the two.                      *)
 (*                                                                         *)
 (* Left out, and why.                                                      *)
 (* - Time: no rule depends on it.                                          *)
-(* - How answers become signs: Identity.tla has that for its own world.    *)
 (***************************************************************************)
 EXTENDS Naturals, Sequences
 
-Stakes == {
-  "EMPTY",      \* has no data, and has never had contact
-  "JOINED",     \* has joined a cluster, and has received no entry yet
-  \* The next five are the only member of their cluster, and have met no peer.
-  "UNUSED",     \* began empty, and no client has written to it
-  "WRITTEN",    \* began empty, and clients have written to it
-  "ORDERED",    \* was restored, or is unused since its order, or that order is in doubt
-  "CONFIRMED",  \* was rescued or forced on purpose, and then written to
-  "STOPPED",    \* has stored that it belongs to another cluster
-  "UNMET",      \* is a founder with only the entries from its flags
-  "UNWRITTEN",  \* has peers, and no client has written to their cluster
-  "SHARED",     \* has peers and data
-  "FOLLOWING",  \* is the survivor of a rescue, and still runs with the others
-  "LOST",       \* lacks data that it once had
-  "PAUSED",     \* was UNWRITTEN, and a member of its former cluster has called
-  "REMOVED"}    \* was removed from its cluster
+States == {
+  "EMPTY", "JOINED", "UNMET", "LONE_UNWRITTEN", "LONE_WRITTEN", "ORDER_UNCONFIRMED", "ORDER_CONFIRMED", "STOPPED",
+  "SHARED_UNWRITTEN", "SHARED", "FOLLOWING", "LOST", "PAUSED", "REMOVED"}
 
 \* The last two are a rescue that is due, with another member or this one as the survivor.
-Orders == {"NEW", "EXISTING", "AUTO", "FORCE", "RESCUE", "SURVIVE"}
+Intents == {"NEW", "EXISTING", "AUTO", "FORCE", "RESCUE", "SURVIVE"}
 
-Signs == {
-  "PENDING",        \* a question of this round is still open
-  "UNCONFIRMED",    \* the answers need another round
-  "SILENT",         \* a member that is needed has not answered, or has other flags
-  "UNHEARD",        \* a member of a restored cluster that lists this one has not answered
-  "KNOWN",          \* a cluster knows this member with another data dir
-  "RETRACTED",      \* the member that knew it so no longer does
-  "EXPECTED",       \* its flags list others, or a cluster expects it at its URLs
-  "ADDED",          \* a cluster has added this member
-  "RECORDED",       \* a founder has stored the id of its present data dir
-  "LISTED",         \* a cluster lists this member
-  "RUNNING",        \* a member that the rescue needs, or a majority, runs
-  "MAJORITY",       \* a cluster that lists this member has a majority
-  "REPLACED",       \* a member answers that this one has removed, or left out of its rescue
-  "NEWER",          \* a member has writes that the one that is to continue lacks
-  "TWO_CLUSTERS",   \* members of different clusters answer
-  "OTHER_TOKEN",    \* the cluster that knows this member has another token
-  "OTHER_CLUSTER",  \* a cluster does not fit the flags, or has called and is silent now
-  "OTHER_STORE",    \* a listed member has data in a cluster of one
-  "OTHER_URLS",     \* its data is of a member with other URLs, and its flags list others
-  "OTHER_DATA",     \* another data dir lies near the empty one
-  "OTHERS_FIRST",   \* another member has to take a step first
-  "NO_SOURCE",      \* no member could send the data, or the survivor has none
-  "BAD_FLAGS",      \* the flags of a restore do not fit together
-  "EARLY",          \* the order names a time that has not come
-  "BACKUP"}         \* the backup has writes that would be given up, or may have
+\* A rule is an observation and an action.
+Wait(observation) == <<observation, "WAIT">>
+Otherwise(action) == <<"OTHERWISE", action>>
+AskAll == <<"ANSWER_PENDING", "ASK">>
+If(condition, rules) == IF condition THEN rules ELSE <<>>
 
-Wait(sign) == <<sign, "WAIT">>
-Pending == <<"PENDING", "ASK">>
+Joining ==
+  << <<"KNOWN_WITH_OTHER_FILES", "HEAL">>, Wait("RESTORED_PEER_SILENT"), <<"MEMBER_LIST_DIFFERS", "EXIT">>,
+     <<"AWAITED", "JOIN">>, AskAll, <<"ATTEMPTS_LEFT", "ASK">>, Otherwise("EXIT") >>
 
-Joiner ==
-  << <<"KNOWN", "HEAL">>, Wait("UNHEARD"), <<"OTHER_CLUSTER", "EXIT">>, <<"LISTED", "JOIN">>,
-     Pending, <<"UNCONFIRMED", "ASK">>, <<"NONE", "EXIT">> >>
+FoundingWithAll ==
+  << <<"RECORDED", "JOIN">>, Wait("FOUNDER_MISSING"), <<"FOUNDERS_CHANGED", "ASK">>,
+     <<"AWAITED", "JOIN">>, <<"BAD_RESTORE_FLAGS", "EXIT">>, Wait("OTHER_FOUNDER_FIRST") >>
 
-Founder(stake, order) ==
-  <<Pending>> \o (IF order = "AUTO" THEN <<Wait("TWO_CLUSTERS")>> ELSE <<>>)
-  \o <<Wait("OTHER_TOKEN"), <<"KNOWN", "HEAL">>, <<"ADDED", "JOIN">> >>
-  \o IF stake = "JOINED" THEN <<Wait("UNHEARD"), <<"LISTED", "JOIN">>, Wait("NONE")>>
-     ELSE <<Wait("OTHER_CLUSTER"), Wait("OTHER_DATA")>>
-       \o (IF order = "AUTO"
-           THEN << <<"RECORDED", "JOIN">>, Wait("SILENT"), <<"UNCONFIRMED", "ASK">>,
-                   <<"LISTED", "JOIN">>, <<"BAD_FLAGS", "EXIT">>, Wait("OTHERS_FIRST") >>
-           ELSE << Wait("UNHEARD"), <<"LISTED", "JOIN">>, <<"UNCONFIRMED", "ASK">>, <<"BAD_FLAGS", "EXIT">> >>)
-       \o <<Wait("BACKUP"), <<"NONE", "FOUND">> >>
+FoundingUnopposed ==
+  << Wait("RESTORED_PEER_SILENT"), <<"AWAITED", "JOIN">>, Wait("DATA_WAITS"),
+     <<"ATTEMPTS_LEFT", "ASK">>, <<"BAD_RESTORE_FLAGS", "EXIT">> >>
 
-\* A member stores that it has to STOP.  After YIELD it serves again when the majority is gone.
-\* DISMISS serves, and tells the members of the replaced cluster that they were removed.
-WithData(stake) ==
-  LET dismiss == << <<"REPLACED", "DISMISS">> >>
-      yield == << <<"MAJORITY", "YIELD">>, <<"OTHER_STORE", "STOP">> >>
-      serve == <<Pending, <<"NONE", "SERVE">> >>
-  IN CASE stake = "UNUSED" -> << <<"EXPECTED", "SET_ASIDE">> >> \o serve
-       [] stake = "WRITTEN" ->
-            dismiss \o << <<"KNOWN", "STOP">>, <<"MAJORITY", "STOP">>, <<"OTHER_STORE", "STOP">> >> \o serve
-       [] stake = "ORDERED" -> <<Wait("OTHER_URLS")>> \o yield \o serve
-       [] stake = "CONFIRMED" -> dismiss \o yield \o serve
-       [] stake = "STOPPED" -> <<Wait("NONE")>>
-       [] stake = "UNMET" -> << <<"NONE", "FOUND">> >>
-       [] OTHER -> << <<"NONE", "SERVE">> >>
+Rejoining == <<Wait("RESTORED_PEER_SILENT"), <<"AWAITED", "JOIN">>, Otherwise("WAIT")>>
 
-Forced == <<Pending, <<"MAJORITY", "SERVE">>, <<"NEWER", "EXIT">>, <<"BACKUP", "EXIT">>, <<"NONE", "FORCE">> >>
+WithoutEntries(state, isAuto) ==
+  <<AskAll>> \o If(isAuto, <<Wait("TWO_CLUSTERS")>>)
+  \o <<Wait("OTHER_TOKEN"), <<"KNOWN_WITH_OTHER_FILES", "HEAL">>, <<"ADDED", "JOIN">> >>
+  \o IF state = "JOINED" THEN Rejoining
+     ELSE <<Wait("OTHER_CLUSTER"), Wait("DATA_NEARBY")>> \o (IF isAuto THEN FoundingWithAll ELSE FoundingUnopposed)
+          \o <<Wait("BACKUP_HAS_CLUSTER"), Otherwise("FOUND")>>
 
-Rescued(order) ==
-  <<Pending>> \o (IF order = "SURVIVE" THEN << <<"MAJORITY", "SERVE">> >> ELSE <<>>)
-  \o <<Wait("EARLY"), Wait("RUNNING"), Wait("NEWER"), Wait("NO_SOURCE"), Wait("SILENT"), Wait("OTHERS_FIRST")>>
-  \o (IF order = "SURVIVE" THEN <<Wait("BACKUP")>> ELSE <<>>) \o << <<"NONE", "SET_ASIDE">> >>
+Serve == <<AskAll, Otherwise("SERVE")>>
+GiveWay == << <<"DATA_ELSEWHERE", "SET_ASIDE">> >> \o Serve
+LoneUnwritten == << <<"FLAGS_LIST_OTHERS", "SET_ASIDE">>, <<"EXPECTED", "SET_ASIDE">> >> \o GiveWay
 
-Loss(stake, order) ==
-  << <<"NO_SOURCE", "EXIT">> >>
-  \o CASE order = "FORCE" -> << <<"NONE", "EXIT">> >>
-       [] order = "SURVIVE" -> <<Wait("NONE")>>
-       [] OTHER -> (IF stake = "PAUSED" THEN << <<"SILENT", "REOPEN">> >> ELSE <<>>)
-                   \o << <<"RETRACTED", "REOPEN">>, <<"NONE", "HEAL">> >>
+\* A member stores that it has to STOP.  After WAIT it serves again when the other cluster is gone.
+LoneWritten == << <<"OWN_CLUSTER_CALLS", "STOP">>, <<"OUTVOTED", "STOP">>, <<"OTHER_LONE_STORE", "STOP">> >> \o Serve
+Unconfirmed == <<Wait("TWIN_POSSIBLE"), Wait("OUTVOTED"), <<"OTHER_LONE_STORE", "STOP">> >> \o Serve
+Confirmed == <<Wait("OUTGROWN"), AskAll, <<"OTHER_STORE_RUNS", "WARN">>, Otherwise("SERVE")>>
 
-\* Each rule is a sign and an action.  NONE is always seen.
-Rules == [stake \in Stakes, order \in Orders |->
-  CASE stake \in {"EMPTY", "JOINED"} -> IF order = "EXISTING" THEN Joiner ELSE Founder(stake, order)
-    [] stake \in {"LOST", "PAUSED"} -> Loss(stake, order)
-    [] stake = "REMOVED" -> << <<"ADDED", "JOIN">>, Wait("NONE")>>
-    [] stake = "FOLLOWING" -> <<Pending, <<"RUNNING", "SERVE">>, <<"NONE", "REOPEN">> >>
-    [] OTHER -> CASE order = "FORCE" -> Forced
-                  [] order \in {"RESCUE", "SURVIVE"} -> Rescued(order)
-                  [] OTHER -> WithData(stake)]
+Forcing ==
+  << AskAll, <<"COMPLETES_MAJORITY", "SERVE">>, <<"PEER_IS_NEWER", "EXIT">>, <<"BACKUP_IS_NEWER", "EXIT">>,
+     Otherwise("FORCE") >>
 
-\* The first rule whose sign is seen.
-Decide(stake, order, IsSeen(_)) ==
-  LET rules == Rules[stake, order]
-  IN rules[CHOOSE i \in 1..Len(rules) : rules[i][1] = "NONE" \/ IsSeen(rules[i][1])]
+Rescuing(isSurvivor) ==
+  <<AskAll>> \o If(isSurvivor, << <<"CAN_FOLLOW", "SERVE">> >>)
+  \o <<Wait("TOO_EARLY"), Wait("OTHERS_RUN"), Wait("SURVIVOR_OUTDATED"), Wait("SURVIVOR_EMPTY"),
+       Wait("PARTICIPANT_MISSING"), Wait("OTHER_SETS_ASIDE_FIRST")>>
+  \o If(isSurvivor, <<Wait("BACKUP_IS_NEWER")>>) \o <<Otherwise("SET_ASIDE")>>
 
-Contacts == {
-  "PEER_LOST",      \* this member knows the peer with another data dir
-  "PRE_RESTORE",    \* the peer knows this member from before this one was restored
-  "STRANGER",       \* a peer from outside its cluster knows this member with another data dir
-  "SELF_LOST",      \* a peer of its own cluster does
-  "PEER_RESTORED",  \* the peer is of another restore
-  "SELF_RESTORED",  \* only this member is of a restore
-  "MATCHING"}
+WithPeers(intent) ==
+  CASE intent = "FORCE" -> Forcing
+    [] intent \in {"RESCUE", "SURVIVE"} -> Rescuing(intent = "SURVIVE")
+    [] OTHER -> <<Wait("REPLACED")>> \o Serve
+
+AfterLoss(state, intent) ==
+  CASE intent = "FORCE" -> <<Otherwise("EXIT")>>
+    [] intent = "SURVIVE" -> <<Otherwise("WAIT")>>
+    [] OTHER -> If(state = "PAUSED", << <<"WITNESSES_SILENT", "REOPEN">> >>)
+                \o << <<"WITNESS_RETRACTED", "REOPEN">>, Otherwise("HEAL") >>
+
+Rules == [state \in States, intent \in Intents |->
+  CASE state \in {"EMPTY", "JOINED"} -> IF intent = "EXISTING" THEN Joining ELSE WithoutEntries(state, intent = "AUTO")
+    [] state = "UNMET" -> <<Otherwise("FOUND")>>
+    [] state = "LONE_UNWRITTEN" -> LoneUnwritten
+    [] state = "LONE_WRITTEN" -> LoneWritten
+    [] state = "ORDER_UNCONFIRMED" -> Unconfirmed
+    [] state = "ORDER_CONFIRMED" -> Confirmed
+    [] state = "STOPPED" -> <<Otherwise("WAIT")>>
+    [] state = "SHARED_UNWRITTEN" -> GiveWay
+    [] state = "SHARED" -> WithPeers(intent)
+    [] state = "FOLLOWING" -> <<AskAll, <<"OTHERS_RUN", "SERVE">>, Otherwise("REOPEN")>>
+    [] state \in {"LOST", "PAUSED"} -> << <<"NO_SOURCE", "EXIT">> >> \o AfterLoss(state, intent)
+    [] state = "REMOVED" -> << <<"ADDED_AGAIN", "JOIN">>, Otherwise("WAIT")>>]
+
+\* The first rule whose observation holds.
+Decide(state, intent, Holds(_)) ==
+  LET rules == Rules[state, intent]
+  IN rules[CHOOSE i \in 1..Len(rules) : rules[i][1] = "OTHERWISE" \/ Holds(rules[i][1])]
+
+\* Whether a member that runs gives serializable reads, snapshots and hashes.
+MayShow(hasData, hasHadLeader) == hasData \/ hasHadLeader
+
+Contacts == {"PEER_LOST", "PRE_RESTORE", "STRANGER", "SELF_LOST", "PEER_RESTORED", "SELF_RESTORED", "MATCHING"}
 
 \* What a running member does after a handshake.  It gives way to another cluster only while it has no writes.
-Admit(stake, contact) ==
+Admit(state, contact) ==
   CASE contact = "MATCHING" -> "SERVE"
     [] contact = "SELF_LOST" -> "HEAL"
-    [] contact = "PEER_RESTORED" /\ stake = "UNMET" -> "SET_ASIDE"
-    [] contact = "STRANGER" /\ stake = "UNMET" -> "HEAL"
-    [] contact = "STRANGER" /\ stake = "UNWRITTEN" -> "PAUSE"
+    [] contact = "PEER_RESTORED" /\ state = "UNMET" -> "SET_ASIDE"
+    [] contact = "STRANGER" /\ state = "UNMET" -> "HEAL"
+    [] contact = "STRANGER" /\ state = "SHARED_UNWRITTEN" -> "PAUSE"
     [] OTHER -> "REFUSE"
 =============================================================================

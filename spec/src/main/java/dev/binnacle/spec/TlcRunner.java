@@ -35,7 +35,7 @@ record TlcRunner(int workerCount, int heapMb, int timeoutSeconds, boolean isMeas
 
     /** Checks a model. {@code progress} gets a progress line every minute. */
     TlcReport check(Map<String, String> modules, SpecModel model, Consumer<String> progress) {
-        return run(modules, model.behaviour().module(), model.configuration(), List.of(), progress);
+        return run(modules, model.behaviour().module(), model.configuration(), new Options(List.of(), List.of()), progress);
     }
 
     /**
@@ -45,14 +45,22 @@ record TlcRunner(int workerCount, int heapMb, int timeoutSeconds, boolean isMeas
      * @param javaOptions options for the process, such as system properties
      */
     TlcReport run(Map<String, String> modules, String root, String configuration, List<String> javaOptions) {
-        return run(modules, root, configuration, javaOptions, line -> {});
+        return run(modules, root, configuration, new Options(javaOptions, List.of()), line -> {});
     }
+
+    /** Checks the invariants on random behaviours, which a seed chooses, in place of all states. */
+    TlcReport walk(Map<String, String> modules, String root, String configuration, SpecValues.Walks walks) {
+        var ofTlc = List.of("-simulate", "num=" + walks.count(), "-depth", Integer.toString(walks.stepCount()), "-seed", Long.toString(walks.seed()));
+        return run(modules, root, configuration, new Options(List.of(), ofTlc), line -> {});
+    }
+
+    private record Options(List<String> ofJava, List<String> ofTlc) {}
 
     private TlcReport run(
             Map<String, String> modules,
             String root,
             String configuration,
-            List<String> javaOptions,
+            Options options,
             Consumer<String> progress) {
         try {
             Path directory = Files.createTempDirectory("binnacle-tlc");
@@ -61,7 +69,7 @@ record TlcRunner(int workerCount, int heapMb, int timeoutSeconds, boolean isMeas
                     Files.writeString(directory.resolve(module.getKey() + ".tla"), module.getValue());
                 }
                 Files.writeString(directory.resolve(root + ".cfg"), configuration);
-                return run(directory, root, javaOptions, progress);
+                return run(directory, root, options, progress);
             } finally {
                 delete(directory);
             }
@@ -73,11 +81,11 @@ record TlcRunner(int workerCount, int heapMb, int timeoutSeconds, boolean isMeas
         }
     }
 
-    private TlcReport run(Path directory, String root, List<String> javaOptions, Consumer<String> progress)
+    private TlcReport run(Path directory, String root, Options options, Consumer<String> progress)
             throws IOException, InterruptedException {
         long startNs = System.nanoTime();
         Path output = directory.resolve("output.txt");
-        Process process = new ProcessBuilder(command(root, javaOptions))
+        Process process = new ProcessBuilder(command(root, options))
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
@@ -101,7 +109,7 @@ record TlcRunner(int workerCount, int heapMb, int timeoutSeconds, boolean isMeas
         }
     }
 
-    private List<String> command(String root, List<String> javaOptions) {
+    private List<String> command(String root, Options options) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + heapMb + "m",
@@ -112,7 +120,7 @@ record TlcRunner(int workerCount, int heapMb, int timeoutSeconds, boolean isMeas
         if (isQuick) {
             command.add("-XX:TieredStopAtLevel=1");
         }
-        command.addAll(javaOptions);
+        command.addAll(options.ofJava);
         command.addAll(List.of(
                 "-cp",
                 jar() + System.getProperty("path.separator") + ownClasses(),
@@ -123,6 +131,7 @@ record TlcRunner(int workerCount, int heapMb, int timeoutSeconds, boolean isMeas
         if (isMeasuringCoverage) {
             command.addAll(List.of("-coverage", Integer.toString(COVERAGE_EVERY_MINUTES)));
         }
+        command.addAll(options.ofTlc);
         command.addAll(List.of("-config", root + ".cfg", root + ".tla"));
         return command;
     }

@@ -73,16 +73,15 @@ class MemberTest {
     }
 
     @Test
-    void a_member_without_a_leader_accepts_calls_after_five_seconds() {
+    void an_empty_member_that_has_never_had_a_leader_accepts_no_calls() {
         StartedMember member = StartedMember.among(1, 2, 3);
         assertThat(member.environment.peerClient.isClosed).isTrue();
         assertThat(member.environment.peerPort.addresses).hasSize(2);
 
-        member.clock.advanceMs(4_999);
-        assertThat(member.clientPort().acceptsCalls).isFalse();
-        member.clock.advanceMs(1);
+        member.clock.advanceMs(60_000);
 
-        assertThat(member.events).containsExactly("started", "ready");
+        assertThat(member.clientPort().acceptsCalls).isFalse();
+        assertThat(member.events).containsExactly("started");
         assertThat(log.take()).element(1).asString().startsWith("WARN timed out waiting for the cluster");
     }
 

@@ -48,7 +48,8 @@ public final class Verdict {
         return new Verdict(situation, new Round());
     }
 
-    Rule rule() {
+    /** The rule that has decided. */
+    public Rule rule() {
         return rule;
     }
 

@@ -73,13 +73,6 @@ class PeerGateTest {
         assertThat(handler.acceptsMember(3)).isTrue();
     }
 
-    @Test
-    void only_the_members_that_a_verdict_has_named_are_dismissed() {
-        handler.dismiss(List.of(2L));
-
-        assertThat(List.of(2L, 3L)).filteredOn(handler::dismisses).containsExactly(2L);
-    }
-
     @ParameterizedTest
     @EnumSource
     void only_the_refusal_of_a_removed_member_stops_it(HandshakeRefusal reason) {

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.replication.config.Explanations;
 import dev.binnacle.replication.rules.Action;
 import dev.binnacle.replication.rules.ServingRules;
-import dev.binnacle.replication.rules.ServingRules.Order;
+import dev.binnacle.replication.rules.Intent;
 import dev.binnacle.replication.rules.ServingRules.Rule;
-import dev.binnacle.replication.rules.ServingRules.Sign;
-import dev.binnacle.replication.rules.ServingRules.Stake;
+import java.util.EnumSet;
+import dev.binnacle.replication.rules.MemberState;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -20,28 +20,29 @@ class ExplanationsTest {
     @ParameterizedTest
     @CsvSource({
         "empty, EMPTY JOINED, NEW EXISTING AUTO",
-        "lone, WRITTEN ORDERED CONFIRMED STOPPED, NEW EXISTING AUTO",
-        "lost, LOST PAUSED, NEW EXISTING AUTO FORCE SURVIVE",
+        "unwritten, LONE_UNWRITTEN SHARED_UNWRITTEN, NEW",
+        "lone, LONE_WRITTEN ORDER_UNCONFIRMED ORDER_CONFIRMED STOPPED, NEW",
+        "lost, LOST PAUSED, NEW FORCE SURVIVE",
         "removed, REMOVED, AUTO",
-        "force, SHARED, FORCE",
+        "shared, SHARED, NEW FORCE",
         "rescue, SHARED, RESCUE SURVIVE"
     })
-    void each_rule_that_keeps_a_member_from_serving_has_a_text(String subject, String stakes, String orders) {
-        List<Rule> rules = Stream.of(stakes.split(" ", -1))
-                .flatMap(stake -> Stream.of(orders.split(" ", -1)).flatMap(order -> rulesOf(stake, order)))
-                .filter(rule -> Set.of(Action.WAIT, Action.EXIT, Action.HEAL, Action.YIELD, Action.STOP)
-                        .contains(rule.action()))
+    void each_rule_that_keeps_a_member_from_serving_has_a_text(String subject, String states, String intents) {
+        Set<Action> explained = EnumSet.of(Action.WAIT, Action.EXIT, Action.HEAL, Action.WARN, Action.STOP);
+        List<Rule> rules = Stream.of(states.split(" ", -1))
+                .flatMap(state -> Stream.of(intents.split(" ", -1)).flatMap(intent -> rulesOf(state, intent)))
+                .filter(rule -> explained.contains(rule.action())
+                        || (rule.action() == Action.SET_ASIDE && !subject.equals("rescue")))
                 .toList();
 
         assertThat(rules)
                 .isNotEmpty()
-                .allMatch(rule -> Explanations.has(subject + "." + rule.sign())
+                .allMatch(rule -> Explanations.has(subject + "." + rule.observation())
                         || Explanations.has(subject + "." + rule.action()));
     }
 
-    private static Stream<Rule> rulesOf(String stake, String order) {
-        return Stream.of(Sign.values())
-                .map(sign -> ServingRules.decide(Stake.valueOf(stake), Order.valueOf(order), sign::equals));
+    private static Stream<Rule> rulesOf(String state, String intent) {
+        return ServingRules.rulesOf(MemberState.valueOf(state), Intent.valueOf(intent)).stream();
     }
 
     @Test

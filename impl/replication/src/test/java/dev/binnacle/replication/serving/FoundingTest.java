@@ -97,7 +97,7 @@ class FoundingTest {
         };
         CompletableFuture<InitialState> state = new CompletableFuture<>();
         try {
-            Situation situation = Situation.withoutEntries(new Own(config, files, addresses, data, clock));
+            Situation situation = Situation.withoutEntries(new LocalFacts(config, files, addresses, data, clock));
 
             Survey survey =
                     new Survey(() -> situation, callers, () -> transport, worker, verdict -> act(verdict, state));
@@ -113,7 +113,7 @@ class FoundingTest {
         switch (verdict.action()) {
             case WAIT -> {
                 reasons.add(verdict.explanation());
-                verdict.answerToPeers().ifPresent(answersToPeers::add);
+                answersToPeers.add(verdict.answerToPeers().sender());
             }
             case EXIT -> state.completeExceptionally(new StartException(verdict.explanation()));
             case HEAL ->

@@ -21,7 +21,6 @@ import dev.binnacle.replication.runtime.Worker;
 import dev.binnacle.replication.storage.ClusterIds;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
-import dev.binnacle.replication.storage.DataDirRecord.Note;
 import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.statemachine.members.ClusterMember;
@@ -49,6 +48,7 @@ class LoneMemberTest {
     private Set<Long> removed = Set.of();
     private boolean hasWrites = true;
     private boolean isLeader = true;
+    private boolean isOrderConfirmed;
     private ClusterMember self = Members.voter(1);
 
     private static DataDirRecord recordOf(Origin origin) {
@@ -57,9 +57,9 @@ class LoneMemberTest {
 
     private Situation member() {
         Findings files = Findings.of(record, new WalIdentity(9, 1));
-        var own = new Own(settings.config(), files, new PeerAddresses(Optional::of), InitialData.NONE, clock);
-        var position = new LogPosition(9, 0, Lineage.UNKNOWN, 0, 0, isLeader);
-        return Situation.alone(own, position, new MemberTable(List.of(self), removed), hasWrites, !hasWrites);
+        var own = new LocalFacts(settings.config(), files, new PeerAddresses(Optional::of), InitialData.NONE, clock);
+        var position = new LogPosition(9, 0, Lineage.UNKNOWN, hasWrites ? 5 : 0, 0, isLeader, isOrderConfirmed);
+        return Situation.lone(own, position, new MemberTable(List.of(self), removed));
     }
 
     private Action action() {
@@ -107,12 +107,37 @@ class LoneMemberTest {
     }
 
     @Test
-    void a_survivor_to_which_no_client_has_written_yields_to_the_majority_that_it_has_left_out() {
-        record = recordOf(Origin.RESTORED).with(Note.RESCUED, true);
-        hasWrites = false;
-        answerAsFormerCluster(2, 3);
+    void a_cluster_without_writes_stops_no_member_with_data_however_many_members_it_has() {
+        settings = new Settings().initialCluster(1, 2, 3);
+        for (long id : List.of(2L, 3L)) {
+            var sender = new Sender(id, ClusterIds.ofToken("token"), Map.of(), LogPosition.WITHOUT_DATA);
+            answers.replies.put(Members.peerUrl(id), new ClusterMembers(9, Members.voters(1, 2, 3), 0, sender));
+        }
 
-        assertThat(action()).isEqualTo(Action.YIELD);
+        assertThat(action()).isEqualTo(Action.SERVE);
+        record = recordOf(Origin.RESTORED);
+        assertThat(action()).isEqualTo(Action.SERVE);
+    }
+
+    @Test
+    void a_member_without_writes_serves_if_it_gets_the_flags_of_its_larger_cluster_too_early() {
+        hasWrites = false;
+        settings = new Settings().initialCluster(1, 2, 3).joining();
+        assertThat(action()).isEqualTo(Action.SERVE);
+
+        answer(2, "another", List.of(Members.unstarted(1), Members.voter(2)));
+        assertThat(action()).as("once another cluster has added it").isEqualTo(Action.SET_ASIDE);
+    }
+
+    @Test
+    void a_member_without_writes_gives_way_to_flags_that_found_a_cluster_or_have_other_urls() {
+        hasWrites = false;
+        settings = new Settings().initialCluster(1, 2, 3);
+        assertThat(action()).isEqualTo(Action.SET_ASIDE);
+
+        settings = settings.joining();
+        self = new ClusterMember(7, "default", List.of("http://localhost:2380"), List.of(), false);
+        assertThat(action()).isEqualTo(Action.SET_ASIDE);
     }
 
     @Test
@@ -131,10 +156,10 @@ class LoneMemberTest {
     }
 
     @Test
-    void a_restored_member_yields_only_while_its_former_cluster_has_a_majority() {
+    void before_its_first_write_a_restored_member_waits_while_its_former_cluster_has_a_majority() {
         record = recordOf(Origin.RESTORED);
         answerAsFormerCluster(2, 3);
-        assertThat(action()).isEqualTo(Action.YIELD);
+        assertThat(action()).isEqualTo(Action.WAIT);
 
         answers.replies.remove(Members.peerUrl(3));
 
@@ -142,39 +167,58 @@ class LoneMemberTest {
     }
 
     @Test
-    void a_forced_member_dismisses_the_former_majority_only_if_it_is_in_use_and_was_never_in_doubt() {
+    void after_its_first_write_a_restored_member_serves_beside_the_former_majority_whatever_its_flags_list() {
         record = recordOf(Origin.RESTORED);
-        removed = Set.of(2L, 3L);
-        answerAsFormerCluster(2, 3);
-        assertThat(action()).isEqualTo(Action.DISMISS);
-        assertThat(answers.decide(member()).dismissedIds()).containsExactly(2L, 3L);
-
-        hasWrites = false;
-        assertThat(action()).isEqualTo(Action.YIELD);
-
-        hasWrites = true;
-        record = record.with(Note.DOUBTED, true);
-        assertThat(action()).isEqualTo(Action.YIELD);
-        assertThat(answers.decide(member()).dismissedIds()).isEmpty();
-    }
-
-    @Test
-    void a_survivor_dismisses_the_members_that_its_rescue_has_left_out() {
-        record = recordOf(Origin.RESTORED).with(Note.RESCUED, true);
-        answerAsFormerCluster(2);
-        answer(3, "another", Members.voters(1, 3, 4));
-        assertThat(answers.decide(member()).dismissedIds()).containsExactly(2L);
-    }
-
-    @Test
-    void a_member_that_was_restored_without_its_urls_waits_for_as_long_as_its_flags_list_others() {
-        record = recordOf(Origin.RESTORED);
+        isOrderConfirmed = true;
+        isLeader = false;
         self = new ClusterMember(7, "default", List.of("http://localhost:2380"), List.of(), false);
-        settings = new Settings().initialCluster(1, 2);
+        settings = new Settings().initialCluster(1, 2, 3);
+        assertThat(action()).isEqualTo(Action.SERVE);
+
+        answerAsFormerCluster(2, 3);
+
+        assertThat(action()).isEqualTo(Action.WARN);
+        assertThat(answers.decide(member()).explanation()).contains("may have writes that this store lacks");
+    }
+
+    @Test
+    void a_confirmed_order_does_not_hold_against_the_cluster_that_has_grown_from_the_same_files() {
+        record = recordOf(Origin.RESTORED);
+        isOrderConfirmed = true;
+        isLeader = false;
+        settings = new Settings().initialCluster(1, 2, 3);
+        for (long id : List.of(2L, 3L)) {
+            var sender = new Sender(id, ClusterIds.ofToken("token"), Map.of(1L, new KnownDataDir(0, record.id())), null);
+            answers.replies.put(Members.peerUrl(id), new ClusterMembers(9, Members.voters(1, 2, 3), 0, sender));
+        }
 
         assertThat(action()).isEqualTo(Action.WAIT);
+    }
+
+    @Test
+    void a_member_that_etcd_has_forced_does_not_stop_for_those_that_it_has_removed() {
+        record = recordOf(Origin.EARLIER);
+        removed = Set.of(2L, 3L);
+        answerAsFormerCluster(2, 3);
+
+        assertThat(action()).isEqualTo(Action.SERVE);
+    }
+
+    @Test
+    void a_member_that_was_restored_without_its_urls_waits_until_all_listed_members_are_known_to_be_empty() {
+        record = recordOf(Origin.RESTORED);
+        isLeader = false;
+        self = new ClusterMember(7, "default", List.of("http://localhost:2380"), List.of(), false);
+        assertThat(action()).as("if it lists nobody").isEqualTo(Action.SERVE);
+
+        settings = new Settings().initialCluster(1, 2);
+        assertThat(action()).isEqualTo(Action.WAIT);
         assertThat(answers.decide(member()).explanation()).contains("http://localhost:2380", "list only this member");
-        settings = new Settings();
+
+        answers.replies.put(Members.peerUrl(2), answers.decide(member()).answerToPeers());
+        assertThat(action()).as("beside a twin that waits").isEqualTo(Action.WAIT);
+
+        answers.replies.put(Members.peerUrl(2), ClusterMembers.ofEmptyMember(new Sender(2, 0, Map.of(), null)));
         assertThat(action()).isEqualTo(Action.SERVE);
     }
 

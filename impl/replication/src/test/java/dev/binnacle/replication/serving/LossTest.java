@@ -74,7 +74,7 @@ class LossTest {
         var record = new DataDirRecord(
                 5, 0, Origin.EMPTY, restoreId, Stage.CREATING, 0, new TreeMap<>(), List.of(urls), Map.of());
         var files = new Findings(StartRules.RecordState.NEW, absent, absent, record, logIdentity, record.label(), "");
-        var own = new Own(environment.replicaConfig, files, PeerAddresses.SYSTEM, InitialData.NONE, clock);
+        var own = new LocalFacts(environment.replicaConfig, files, PeerAddresses.SYSTEM, InitialData.NONE, clock);
         survey = new Survey(
                 () -> Situation.lost(own, loss), new Callers(), () -> environment.peerClient, worker, this::act);
         var _ = result.thenRun(survey()::close);

@@ -7,7 +7,7 @@ import dev.binnacle.replication.fake.FakeTransport;
 import dev.binnacle.replication.fake.Settings;
 import dev.binnacle.replication.healing.Callers;
 import dev.binnacle.replication.membership.InitialData;
-import dev.binnacle.replication.rules.ServingRules.Stake;
+import dev.binnacle.replication.rules.MemberState;
 import dev.binnacle.replication.runtime.ManualClock;
 import dev.binnacle.replication.runtime.ManualExecutor;
 import dev.binnacle.replication.runtime.Worker;
@@ -35,10 +35,10 @@ class SurveyTest {
     private Survey survey(Settings settings) {
         var record = DataDirRecord.create(new SplittableRandom(1), 0, Origin.EMPTY, List.of());
         Findings files = Findings.of(record, new WalIdentity(9, 1));
-        var own = new Own(settings.config(), files, new PeerAddresses(Optional::of), InitialData.NONE, clock);
+        var own = new LocalFacts(settings.config(), files, new PeerAddresses(Optional::of), InitialData.NONE, clock);
         Worker worker = new Worker(new ManualExecutor(clock), failure -> {});
         Survey survey =
-                new Survey(() -> Situation.of(own, Stake.JOINED), new Callers(), this::open, worker, verdicts::add);
+                new Survey(() -> Situation.of(own, MemberState.JOINED), new Callers(), this::open, worker, verdicts::add);
         survey.beginRound();
         return survey;
     }

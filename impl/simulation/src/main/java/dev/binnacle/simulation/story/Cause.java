@@ -24,6 +24,16 @@ enum Cause {
             Verb.EMPTY,
             Verb.RESTORE,
             Verb.FORCE),
+    REPLACED(
+            "a store that is in use has replaced its cluster",
+            "has replaced the cluster of this member.*may have writes that the new store lacks.*empty data dir",
+            Verb.RESTORE,
+            Verb.RESCUE),
+    DATA_WAITS(
+            "it is empty, and a member waits that may have data",
+            "waits, and may have the data of one",
+            Verb.EMPTY,
+            Verb.RESTORE),
     BACKUP("it is empty, and its backup shows a cluster", "holds the data of a cluster", Verb.BACK_UP),
     REFUSED(
             "it and another member refuse each other",
@@ -102,7 +112,7 @@ enum Cause {
     }
 
     boolean namesRemedy() {
-        return this != NO_ANSWER && this != NO_LEADER;
+        return this != NO_ANSWER && this != NO_LEADER && this != DATA_WAITS;
     }
 
     /** @param doOthersServe whether a majority serves without the member */

@@ -100,8 +100,13 @@ final class StoryEnd {
             // All of them stop first, so that no member of another cluster is the peer of an emptied one.
             waits.keySet().forEach(number -> operator.wipe(cluster.machine(number)));
             waits.forEach((number, cause) -> {
-                if (cause == Cause.NOT_LISTED) {
+                if (cause == Cause.NOT_LISTED || cause == Cause.REPLACED) {
                     operator.addAgain(cluster.machine(number), serving.get(0));
+                }
+                if (cause == Cause.REPLACED) { // a store of one needs each added voter for the next addition
+                    serving.add(cluster.machine(number));
+                    cluster.runOnly(serving);
+                    cluster.requireService(serving, "after an addition");
                 }
             });
         } else if (waits.containsValue(Cause.OUTDATED_SURVIVOR)) {

@@ -195,6 +195,22 @@ public enum StoryFamily {
                     "found 1 new; snapshot; write; stop; restore d for-clients; serve 1; stop",
                     "found 1 new; snapshot; write; back-up; stop; empty 1; expect 1 backup"))),
 
+    /** An empty store meets one with data, or former members return to a restored store that is in use. */
+    DATA_DECIDES(concat(
+            product(
+                    List.of("found 3 new;", "found 3 auto;", "found 3 new grown;", "found 3 new restored;"),
+                    List.of("snapshot; write; stop; restore o-- for-good; list 1 alone; serve 1;"),
+                    List.of("", "stop; serve 1;", "list 1 all; stop; serve 1;", "stop; idle 23;"),
+                    List.of("idle 123; serve 1; expect 23 replaced")),
+            product(
+                    List.of("found 3 new; snapshot; write; stop; restore"),
+                    List.of("oee;", "oee; idle 23;", "dee; idle 1;", "dee; idle 23;"),
+                    List.of("idle 123; serve 1; unlist 2; unlist 3")),
+            List.of(
+                    "found 3 new; snapshot; write; stop; restore eer; idle 12; idle 123; serve 123",
+                    "found 3 new; snapshot; write; restore o-- for-good; list 1 alone; idle 123; serve 1; idle 123;"
+                            + " serve 1; expect 23 replaced"))),
+
     /** A member has {@code --force-new-cluster}, on purpose or by mistake. A rescue names a member that lags behind. */
     WRONG_SURVIVORS(concat(
             product(
@@ -265,7 +281,7 @@ public enum StoryFamily {
 
     private Story complete(String text) {
         Story story = Story.parse(text);
-        if (List.of(ORIGINS, SIZES, LONE_MEMBERS, WRONG_SURVIVORS, MOVES).contains(this)) {
+        if (List.of(ORIGINS, SIZES, LONE_MEMBERS, DATA_DECIDES, WRONG_SURVIVORS, MOVES).contains(this)) {
             return story.has(Verb.EXPECT) ? story : Story.parse(text + "; expect service");
         }
         return Story.parse(withSomeOrigin(story) + "; " + Endings.of(story.text()));

@@ -205,7 +205,7 @@ final class StoryProcedures {
                 .count();
         mayFoundAnew = cluster.machine(1).isAuto() ? emptyCount == choices.length() : 2 * emptyCount > choices.length();
         Set<String> kept = new TreeSet<>(mayFoundAnew ? List.of() : backup.keys());
-        kept.addAll(keysOfAtLeast(choices.length() / 2 + 1));
+        kept.addAll(step.has("for-good") ? List.of() : keysOfAtLeast(choices.length() / 2 + 1));
         judge.onRestore(kept);
         if (step.has("for-clients") && !choices.contains("-") && !mayFoundAnew) {
             judge.requireNewNumbers();

@@ -109,6 +109,7 @@ final class StorySentences {
             }
         }
         return "The operator " + String.join(", and ", actions) + "."
+                + (step.has("for-good") ? " That gives up all later writes." : "")
                 + (step.has("keeping-flags") ? " The members keep their flags." : "");
     }
 

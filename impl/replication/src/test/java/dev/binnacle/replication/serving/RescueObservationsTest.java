@@ -35,7 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The member has the URL of m1, and its data lists m2 and m3. */
-class RescueSignsTest {
+class RescueObservationsTest {
     private static final LogPosition POSITION = new LogPosition(9, 0, Lineage.UNKNOWN, 0);
     private final Replies answers = new Replies();
 
@@ -54,7 +54,7 @@ class RescueSignsTest {
     private Verdict decide(Settings settings, long second) throws StartException {
         var urls = List.of(Members.peerUrl(2), Members.peerUrl(3));
         var record = DataDirRecord.create(new SplittableRandom(1), 0, Origin.EMPTY, urls);
-        var own = new Own(
+        var own = new LocalFacts(
                 settings.auto().config(),
                 Findings.of(record, new WalIdentity(9, 1)),
                 new PeerAddresses(Optional::of),
@@ -135,8 +135,8 @@ class RescueSignsTest {
             public void refuse(String reason) {}
         };
 
-        Sender sender = decide(new Settings(), 0).answerToPeers().orElseThrow();
-        new WaitingMemberHandler(() -> sender, new Callers())
+        ClusterMembers answer = decide(new Settings(), 0).answerToPeers();
+        new WaitingMemberHandler(() -> answer, new Callers())
                 .onRequest(0, PeerRpcCodec.MEMBERS.method(), new byte[] {request}, responder);
 
         ClusterMembers reply = PeerRpcCodec.MEMBERS.reply().decoder().apply(replies.getFirst());
