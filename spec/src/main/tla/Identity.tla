@@ -88,7 +88,9 @@ IsConfirmed(w, m) ==
 IsDue(w, m) == m \in w.rescue.listed /\ w.disk[m].h \in 1..w.rescue.after /\ ~IsJoined(w, m)
 \* With the state existing, a member without entries has the list that etcdctl member add prints.
 ListOf(w, m) ==
-  LET listing == {h \in DOMAIN w.history : m \in w.history[h].voters}
+  LET all == {h \in DOMAIN w.history : m \in w.history[h].voters}
+      running == {h \in all : \E n \in Member : w.mode[n] = "runs" /\ w.disk[n].h = h}
+      listing == IF running = {} THEN all ELSE running
   IN IF m \in w.rescue.listed THEN w.rescue.listed
      ELSE IF State = "EXISTING" /\ (w.disk[m].h = 0 \/ IsJoined(w, m)) /\ listing # {}
           THEN w.history[CHOOSE h \in listing : \A k \in listing : k <= h].voters
@@ -450,9 +452,9 @@ RestoreWithoutUrls(w, m, alone) ==
 Rescue(w, survivor, listed) ==
   [w EXCEPT !.rescue = [survivor |-> {survivor}, listed |-> listed, after |-> Len(w.history)], !.forced = @ \ listed]
 
-\* A member that is listed already is removed first, so it gets a new id.
+\* A member that is listed already is removed first, so it gets a new id.  Missing URLs are corrected first.
 Add(w, h, m) ==
-  [w EXCEPT !.history[h].voters = @ \cup {m}, !.history[h].added = @ \cup {m},
+  [w EXCEPT !.history[h].voters = @ \cup {m}, !.history[h].added = @ \cup {m}, !.history[h].hasUrls = TRUE,
             !.disk = Each(LAMBDA n : IF w.disk[n].h = h THEN [w.disk[n] EXCEPT !.met = @ \ {m}] ELSE w.disk[n])]
 
 RemoveId(w, h, m) ==
