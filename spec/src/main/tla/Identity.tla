@@ -260,22 +260,27 @@ ForcedSees(w, m, a, observation) ==
        [] observation = "BACKUP_IS_NEWER" -> IsBackupAhead(w, m)
        [] OTHER -> FALSE
 
+\* Its cluster runs, and does not list it.  An order then only makes a second store from its files.
+IsCopy(w, m, a) == Senders(a, w.disk[m].h) \ Listing(a, m) # {}
+
 RescuedSees(w, m, a, observation) ==
   LET all == [a EXCEPT ![m] = [kind |-> "due", h |-> w.disk[m].h, log |-> w.disk[m].log]]
       survivor == all[CHOOSE n \in w.rescue.survivor : TRUE]
-      hasMajority == IsMajority(Senders(a, w.disk[m].h), Voters(w, m))
+      senders == Senders(a, w.disk[m].h)
+      hasMajority == IsMajority(senders, Voters(w, m)) /\ (~IsCopy(w, m, a) \/ senders \cap w.rescue.listed # {})
       isAnyMissing == \E n \in w.rescue.listed :
                         all[n].kind # "due" /\ all[n] # [kind |-> "empty", listed |-> w.rescue.listed, intent |-> "AUTO"]
   IN CASE observation = "CAN_FOLLOW" -> hasMajority
        [] observation = "OTHERS_RUN" -> hasMajority \/ Clusters(a) \cap w.rescue.listed # {}
        [] observation = "SURVIVOR_OUTDATED" ->
             /\ survivor.kind = "due"
-            /\ \E n \in Member : IsAhead(w, all[n], survivor.h, survivor.log) /\ (n \in w.rescue.listed => ~isAnyMissing)
+            /\ \E n \in Member : IsAhead(w, all[n], survivor.h, survivor.log) /\
+                                  IF n \in w.rescue.listed THEN ~isAnyMissing ELSE ~IsCopy(w, m, a)
        [] observation = "SURVIVOR_EMPTY" -> survivor.kind = "empty"
        [] observation = "PARTICIPANT_MISSING" -> isAnyMissing
        [] observation = "OTHER_SETS_ASIDE_FIRST" ->
             m \in w.rescue.survivor /\ \E n \in w.rescue.listed : a[n].kind = "due"
-       [] observation = "BACKUP_IS_NEWER" -> IsBackupAhead(w, m)
+       [] observation = "BACKUP_IS_NEWER" -> IsBackupAhead(w, m) /\ ~IsCopy(w, m, a)
        [] OTHER -> FALSE
 
 \* A test replaces this, to give each decision with its input to the code.
@@ -392,7 +397,8 @@ ActRescued(w, m, a) ==
        [] action = "ASK" -> w
        [] action = "SET_ASIDE" ->
             Harm([w EXCEPT !.disk[m] = [Empty EXCEPT !.kept = d.log \cup {0}], !.mode[m] = "waits"],
-                 IF isSurvivor THEN IsBackupAhead(w, m) ELSE \E n \in w.rescue.survivor : isLeftBehind(n))
+                 IF isSurvivor THEN IsBackupAhead(w, m) /\ ~IsCopy(w, m, a)
+                 ELSE \E n \in w.rescue.survivor : isLeftBehind(n))
        [] OTHER -> Mode(w, m, "waits")
 
 \* Members of two histories that list each other shake hands.
@@ -500,7 +506,8 @@ Next ==
              \/ \E alone \in {{}, {m}} : Counted("restores", MaxRestores, RestoreWithoutUrls(world, m, alone))
              \/ \E voters \in {{m}, Member} : Counted("restores", MaxRestores, Restore(world, {m}, voters, {1}))
        \/ \E listed \in {{m}, Member} : Counted("rescues", MaxRescues, Rescue(world, m, listed))
-       \/ /\ world.delayed = <<>> /\ (world.disk[m].h = 0 \/ m \in world.forced \/ IsDue(world, m) \/ IsLone(world, m))
+       \/ /\ world.delayed = <<>>
+          /\ world.disk[m].log = {} \/ m \in world.forced \/ IsDue(world, m) \/ IsLone(world, m)
           /\ \E n \in Asked(world, m) : \E answer \in {AnswerOf(world, n), Pending} :
                Counted("delays", MaxDelays, [world EXCEPT !.delayed = <<m, n, answer>>])
   \/ IsOff(Member) /\ Counted("restores", MaxRestores, Restore(world, Member, Member, {1}))
@@ -591,8 +598,10 @@ KeepData(w, m) ==
 \* An empty member is added to a store that serves, and other stores are stopped.  If none serves, the data comes first.
 \* One that has joined, and has exited because its cluster was off, is only started again.
 WayOut(w, m) ==
-  LET serving == {n \in Member : Serves(w, n)}
-      withData == {n \in Member : w.disk[n].h # 0 /\ ~IsJoined(w, n)}
+  LET withData == {n \in Member : w.disk[n].h # 0 /\ ~IsJoined(w, n)}
+      own == {n \in withData : w.disk[n].h = w.disk[m].h}
+      wanted == IF own = {} THEN withData ELSE own
+      serving == {n \in wanted : Serves(w, n)}
       kept == UNION {w.disk[n].kept : n \in Member}
       early == {n \in Member : IsJoined(w, n) /\ w.mode[n] = "ended" /\ IsMember(w, n) /\ Running(w, w.disk[n].h) # {}}
   IN IF early # {} THEN SetMode(w, early, "starts")
@@ -601,7 +610,7 @@ WayOut(w, m) ==
           THEN LET h == w.disk[CHOOSE n \in serving : TRUE].h
                    others == SetMode(Unflagged(w), {n \in withData : w.disk[n].h # h}, "off")
                IN Mode(Add([others EXCEPT !.disk[m] = IF IsJoined(w, m) THEN Empty ELSE @], h, m), m, "starts")
-     ELSE IF withData # {} THEN KeepData(w, CHOOSE n \in withData : TRUE)
+     ELSE IF wanted # {} THEN KeepData(w, CHOOSE n \in wanted : TRUE)
      ELSE Only(Restore(Unflagged(w), Member, Member, kept \cup w.backup.log), Member)
 
 RECURSIVE Escapes(_, _, _, _)

@@ -46,6 +46,14 @@ class ClientRulesTest {
     }
 
     @Test
+    void a_client_that_has_watched_from_another_history_is_named_with_the_remedy() {
+        cluster.set(2, "binnacle_client_foreign_revision{address=\"10.0.0.7\"}", 1);
+
+        assertThat(first().kind()).isEqualTo(FindingKind.CLIENTS_AHEAD);
+        assertThat(first().evidence()).singleElement().asString().contains("10.0.0.7", "m2");
+    }
+
+    @Test
     void only_refusals_between_the_readings_count() {
         String refusals = "binnacle_client_refusals_total{resource=\"watches\"}";
         assertThat(cluster.set(2, refusals, 40).findings()).isEmpty();

@@ -153,6 +153,17 @@ class DiagnosisRulesTest {
     }
 
     @Test
+    void members_that_wait_are_quoted_also_if_no_running_member_lists_them() {
+        String waiting = "binnacle_member_healing 1\nbinnacle_member_waiting{reason=\"it needs m2\"} 1\n";
+        Diagnosis allWait = new FakeCluster(0).add("http://m1:2379", Contact.ANSWERED, waiting).diagnose();
+        cluster.add("http://m9:2379", Contact.ANSWERED, waiting);
+
+        assertThat(allWait.findings()).map(ClusterFinding::severity).containsExactly(ClusterFinding.Severity.CRITICAL);
+        assertThat(first().severity()).isEqualTo(ClusterFinding.Severity.WARNING);
+        assertThat(first().evidence()).containsExactly("The member at http://m9:2379 says: it needs m2.");
+    }
+
+    @Test
     void a_member_whose_log_is_current_but_whose_store_is_not_lags() {
         cluster.set(2, "etcd_server_proposals_applied_total", 50, 60);
 

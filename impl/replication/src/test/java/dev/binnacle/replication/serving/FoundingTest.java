@@ -345,6 +345,19 @@ class FoundingTest {
         assertThat(reasons).last().asString().contains("etcdctl member add m1");
     }
 
+    @Test
+    void a_founder_waits_beside_a_member_that_waits_with_data_even_after_that_falls_silent() throws Exception {
+        CompletableFuture<InitialState> state = start(among(1, 2, 3));
+
+        answer(new ClusterMembers(9, List.of(), 0, new Sender(2, 0, Map.of(), null)));
+        answer();
+        assertThat(state).isNotDone();
+        assertThat(reasons).last().asString().contains("waits, and may have the data of one");
+
+        answer(empty(2, 7, ""));
+        assertThat(state).isCompleted();
+    }
+
     private static ClusterMember added(int number) {
         return new ClusterMember(number, "", List.of(Members.peerUrl(number).toString()), List.of(), true);
     }

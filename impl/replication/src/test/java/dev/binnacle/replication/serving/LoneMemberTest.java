@@ -130,6 +130,18 @@ class LoneMemberTest {
     }
 
     @Test
+    void beside_a_listed_lone_store_with_data_a_member_stops_if_it_has_writes_and_else_gives_way() {
+        settings = new Settings().initialCluster(1, 2).joining();
+        var sender = new Sender(2, ClusterIds.ofToken("token"), Map.of(), new LogPosition(8, 0, Lineage.UNKNOWN, 5, 0, true));
+        answers.replies.put(Members.peerUrl(2), new ClusterMembers(8, Members.voters(2), 0, sender));
+        assertThat(action()).isEqualTo(Action.STOP);
+
+        hasWrites = false;
+
+        assertThat(action()).isEqualTo(Action.SET_ASIDE);
+    }
+
+    @Test
     void a_member_without_writes_gives_way_to_flags_that_found_a_cluster_or_have_other_urls() {
         hasWrites = false;
         settings = new Settings().initialCluster(1, 2, 3);

@@ -47,6 +47,10 @@ public record Story(List<Step> steps) {
         SERVE,
         /** As {@link #RUN}, but without a client, and for longer than any member counts as newly founded. */
         IDLE,
+        /** A client reads without a quorum at each member that accepts calls, and must not find the store empty. */
+        PEEK,
+        /** At each running member, a client resumes its watch after the highest revision that it has ever seen. */
+        WATCH,
         /** {@code restart MEMBER}, and then as {@link #RUN}. */
         RESTART,
         /**

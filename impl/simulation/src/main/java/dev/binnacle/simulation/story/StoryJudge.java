@@ -1,5 +1,8 @@
 package dev.binnacle.simulation.story;
 
+import dev.binnacle.etcd.api.WatchGrpc;
+import dev.binnacle.etcd.api.WatchRequest;
+import dev.binnacle.etcd.api.WatchCreateRequest;
 import com.google.protobuf.ByteString;
 import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.PutRequest;
@@ -188,6 +191,28 @@ final class StoryJudge {
                                 machine, found.getModRevision(), found.getKey().toStringUtf8()));
             }
             onAnswer.run();
+        });
+    }
+
+    /** Such a read may be stale. But an empty answer, or an empty snapshot, would pass for the whole store. */
+    void peek(OperatedMachine machine) {
+        machine.call(KVGrpc.getRangeMethod(), ALL_KEYS.toBuilder().setSerializable(true).build(), response -> {
+            if (response.getCount() == 0 && !period.acknowledged.isEmpty()) {
+                fail("NothingShown", machine, "shows an empty store");
+            }
+        });
+    }
+
+    /** @param onNews runs when the client gets a write, or learns that it must read again */
+    void resumeWatch(OperatedMachine machine, Runnable onNews) {
+        var create = WatchCreateRequest.newBuilder()
+                .setKey(ALL_KEYS.getKey())
+                .setRangeEnd(ALL_KEYS.getRangeEnd())
+                .setStartRevision(seenRevision + 1);
+        machine.call(WatchGrpc.getWatchMethod(), WatchRequest.newBuilder().setCreateRequest(create).build(), response -> {
+            if (response.getEventsCount() > 0 || response.getCompactRevision() > 0) {
+                onNews.run();
+            }
         });
     }
 

@@ -1,5 +1,7 @@
 package dev.binnacle.simulation.story;
 
+import java.util.Set;
+import java.util.LinkedHashSet;
 import dev.binnacle.etcd.api.MaintenanceGrpc;
 import dev.binnacle.etcd.api.MoveLeaderRequest;
 import dev.binnacle.raft.RaftConfig;
@@ -150,6 +152,11 @@ public final class StoryPlayer {
                 cluster.runOnly(machinesOf(step));
                 cluster.pass(IDLE_MS);
             }
+            case PEEK -> {
+                cluster.running().stream().filter(OperatedMachine::acceptsCalls).forEach(judge::peek);
+                cluster.pass(RUN_MS);
+            }
+            case WATCH -> watch();
             case RESTART -> {
                 List<OperatedMachine> running = cluster.running();
                 machinesOf(step).forEach(cluster::stop);
@@ -192,6 +199,17 @@ public final class StoryPlayer {
         boolean mayBeUnreached = hasFaults || cluster.running().isEmpty();
         if (mayBeUnreached && 2 * machines.size() <= cluster.members().size()) {
             machines.stream().filter(OperatedMachine::listsOnlyItself).forEach(judge::ignoreWhileAlone);
+        }
+    }
+
+    private void watch() {
+        Set<OperatedMachine> silent = new LinkedHashSet<>(cluster.running());
+        cluster.running().forEach(machine -> judge.resumeWatch(machine, () -> silent.remove(machine)));
+        cluster.write(1);
+        cluster.pass(RUN_MS);
+        if (!silent.isEmpty()) {
+            throw new InvariantViolation(
+                    "WatchGoesOn", "a watch at m" + silent.iterator().next().number() + " gets no write and no error");
         }
     }
 

@@ -45,6 +45,8 @@ final class StorySentences {
             case RUN -> "The operator runs " + names(step) + ", and clients write.";
             case SERVE -> "The operator runs " + names(step) + ", which must serve.";
             case IDLE -> "The operator runs " + names(step) + " without clients.";
+            case PEEK -> "A client reads without a quorum.";
+            case WATCH -> "A client resumes its watch.";
             case RESTART -> "The operator restarts " + names(step) + ".";
             case BACK -> goingBack(step);
             case RESTORE -> restore(step);

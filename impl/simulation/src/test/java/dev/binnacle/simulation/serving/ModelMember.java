@@ -52,6 +52,7 @@ record ModelMember(Fields fields, Fields decision, List<Fields> all, Clock clock
     private static final String TOKEN = "token";
     private static final String DEFAULT_URL = "http://localhost:2380";
     private static final long ADDED_IDS = 1_000;
+    private static final long REMOVED_ID = 999;
     private static final long FORMER_DATA_DIRS = 900;
 
     int number() {
@@ -136,10 +137,11 @@ record ModelMember(Fields fields, Fields decision, List<Fields> all, Clock clock
             var empty = new DataDirRecord(dataDirOf(fields), 0, Origin.EMPTY, 0, Stage.CREATING, 0, Map.of(), config().cluster().otherUrls(), Map.of());
             return new Findings(RecordState.NEW, PartState.ABSENT, PartState.ABSENT, empty, null, Label.NONE, "");
         }
+        long memberId = fields.is("note", "removed") ? REMOVED_ID : idOf(number());
         Origin origin = fields.holds("isOrdered") ? Origin.RESTORED : Origin.EMPTY;
         List<URI> others = DataDirRecord.urlsOfOthers(members(), idOf(number()));
         var record = new DataDirRecord(dataDirOf(fields), 0, origin, restoreId(), Stage.COMPLETE, 0, peers(), others, Map.of());
-        return Findings.of(record.with(Note.RIVAL, fields.is("note", "rival")), new WalIdentity(clusterId(), idOf(number())));
+        return Findings.of(record.with(Note.RIVAL, fields.is("note", "rival")), new WalIdentity(clusterId(), memberId));
     }
 
     /** The logs of one history contain each other, so their sizes order them. */
