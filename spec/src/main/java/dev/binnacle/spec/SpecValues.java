@@ -43,7 +43,10 @@ public final class SpecValues {
 
     private static List<String> printedIn(TlcReport report) {
         if (report.status() != TlcReport.TlcStatus.HOLDS) {
-            List<String> unprinted = report.output().lines().filter(line -> !line.startsWith("\"")).toList();
+            List<String> unprinted = report.output()
+                    .lines()
+                    .filter(line -> !line.startsWith("\""))
+                    .toList();
             throw new IllegalStateException(String.join("\n", unprinted));
         }
         return report.output()

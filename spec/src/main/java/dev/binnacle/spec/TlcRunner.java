@@ -35,7 +35,12 @@ record TlcRunner(int workerCount, int heapMb, int timeoutSeconds, boolean isMeas
 
     /** Checks a model. {@code progress} gets a progress line every minute. */
     TlcReport check(Map<String, String> modules, SpecModel model, Consumer<String> progress) {
-        return run(modules, model.behaviour().module(), model.configuration(), new Options(List.of(), List.of()), progress);
+        return run(
+                modules,
+                model.behaviour().module(),
+                model.configuration(),
+                new Options(List.of(), List.of()),
+                progress);
     }
 
     /**
@@ -50,7 +55,13 @@ record TlcRunner(int workerCount, int heapMb, int timeoutSeconds, boolean isMeas
 
     /** Checks the invariants on random behaviours, which a seed chooses, in place of all states. */
     TlcReport walk(Map<String, String> modules, String root, String configuration, SpecValues.Walks walks) {
-        var ofTlc = List.of("-simulate", "num=" + walks.count(), "-depth", Integer.toString(walks.stepCount()), "-seed", Long.toString(walks.seed()));
+        var ofTlc = List.of(
+                "-simulate",
+                "num=" + walks.count(),
+                "-depth",
+                Integer.toString(walks.stepCount()),
+                "-seed",
+                Long.toString(walks.seed()));
         return run(modules, root, configuration, new Options(List.of(), ofTlc), line -> {});
     }
 

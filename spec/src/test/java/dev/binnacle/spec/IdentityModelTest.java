@@ -33,7 +33,9 @@ class IdentityModelTest {
                 .filter(mutant -> isOfIdentity(mutant.model()))
                 .toList();
 
-        assertThat(mutants).map(SpecMutant::brokenProperty).containsAll(mutants.getFirst().model().claim().all());
+        assertThat(mutants)
+                .map(SpecMutant::brokenProperty)
+                .containsAll(mutants.getFirst().model().claim().all());
         assertThat(checks.mutants(mutants, result -> System.out.println(result.summary())))
                 .allSatisfy(IdentityModelTest::assertIsAsExpected);
     }

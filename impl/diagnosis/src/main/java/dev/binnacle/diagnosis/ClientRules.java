@@ -109,13 +109,17 @@ record ClientRules(ObservedCluster cluster, boolean hasOtherCause) {
                         cluster,
                         FindingKind.CLIENTS_AHEAD,
                         "clients of %s have seen revisions that this store will not reach",
-                        member -> member.after().samples().of(DiagnosedMetric.FOREIGN_REVISION)
-                                .map(client -> "The client at %s has watched from such a revision, and %s has ended that watch."
-                                        .formatted(client.label("address"), member.name()))
+                        member -> member.after()
+                                .samples()
+                                .of(DiagnosedMetric.FOREIGN_REVISION)
+                                .map(client ->
+                                        "The client at %s has watched from such a revision, and %s has ended that watch."
+                                                .formatted(client.label("address"), member.name()))
                                 .toList())
-                .map(finding -> finding.withoutMembers().advising(
-                        "A restore was undone, or these clients have used another cluster. Restart them, and the programs that get revisions from them, such as the controllers and kubelets of an API server. To spare them that, restore a snapshot of this store, which raises its revision.",
-                        ""));
+                .map(finding -> finding.withoutMembers()
+                        .advising(
+                                "A restore was undone, or these clients have used another cluster. Restart them, and the programs that get revisions from them, such as the controllers and kubelets of an API server. To spare them that, restore a snapshot of this store, which raises its revision.",
+                                ""));
     }
 
     private Optional<ClusterFinding> holders() {

@@ -155,7 +155,9 @@ class DiagnosisRulesTest {
     @Test
     void members_that_wait_are_quoted_also_if_no_running_member_lists_them() {
         String waiting = "binnacle_member_healing 1\nbinnacle_member_waiting{reason=\"it needs m2\"} 1\n";
-        Diagnosis allWait = new FakeCluster(0).add("http://m1:2379", Contact.ANSWERED, waiting).diagnose();
+        Diagnosis allWait = new FakeCluster(0)
+                .add("http://m1:2379", Contact.ANSWERED, waiting)
+                .diagnose();
         cluster.add("http://m9:2379", Contact.ANSWERED, waiting);
 
         assertThat(allWait.findings()).map(ClusterFinding::severity).containsExactly(ClusterFinding.Severity.CRITICAL);

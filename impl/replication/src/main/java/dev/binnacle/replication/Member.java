@@ -1,7 +1,5 @@
 package dev.binnacle.replication;
 
-import java.util.Set;
-import java.util.HashSet;
 import dev.binnacle.replication.Steps.FirstStep;
 import dev.binnacle.replication.Steps.Step;
 import dev.binnacle.replication.config.ClusterState;
@@ -13,9 +11,9 @@ import dev.binnacle.replication.healing.ClientWrites;
 import dev.binnacle.replication.lineage.LogPosition;
 import dev.binnacle.replication.membership.InitialData;
 import dev.binnacle.replication.rules.Action;
-import dev.binnacle.replication.rules.Rescue;
 import dev.binnacle.replication.rules.Intent;
 import dev.binnacle.replication.rules.MemberState;
+import dev.binnacle.replication.rules.Rescue;
 import dev.binnacle.replication.runtime.Clock;
 import dev.binnacle.replication.runtime.Worker;
 import dev.binnacle.replication.serving.LocalFacts;
@@ -35,8 +33,10 @@ import dev.binnacle.statemachine.storage.ReopeningNeededException;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -183,8 +183,9 @@ public final class Member<D extends DurableState> {
         }
         CompletionStage<?> waiting = ports.close();
         closed = closed.thenCompose(done -> waiting)
-                .thenCompose(
-                        done -> left instanceof Phase.Running running ? running.run.stop(worker, isGraceful) : CompletableFuture.completedFuture(null));
+                .thenCompose(done -> left instanceof Phase.Running running
+                        ? running.run.stop(worker, isGraceful)
+                        : CompletableFuture.completedFuture(null));
         return closed;
     }
 
@@ -257,7 +258,8 @@ public final class Member<D extends DurableState> {
         awaitName(found, clock.nowNs(), own -> decide(Situation.withoutEntries(own)));
     }
 
-    private void awaitName(ReplicaConfig flags, long sinceNs, Step<LocalFacts> next) throws IOException, StartException {
+    private void awaitName(ReplicaConfig flags, long sinceNs, Step<LocalFacts> next)
+            throws IOException, StartException {
         LocalFacts own = own(flags, opener.read());
         Optional<String> missing = own.missingName(clock.nowNs() - sinceNs >= NAME_TIMEOUT.toNanos());
         if (missing.isPresent()) {
@@ -333,7 +335,9 @@ public final class Member<D extends DurableState> {
     }
 
     private void serve(Verdict verdict) throws IOException, StartException {
-        if (verdict.action() == Action.WARN && warnings.size() < WARNING_COUNT_MAX && warnings.add(verdict.explanation())) {
+        if (verdict.action() == Action.WARN
+                && warnings.size() < WARNING_COUNT_MAX
+                && warnings.add(verdict.explanation())) {
             LOG.warn("{}", verdict.explanation());
         }
         if (phase instanceof Phase.Running running) {
@@ -380,7 +384,9 @@ public final class Member<D extends DurableState> {
             if (verdict.situation().awaitsRescue()) {
                 data.setAsideForRescue();
                 leaveFor(this::open);
-            } else if (opener.open().filter(storage -> positionOf(storage, false).lastWriteIndex() > 0).isPresent()) {
+            } else if (opener.open()
+                    .filter(storage -> positionOf(storage, false).lastWriteIndex() > 0)
+                    .isPresent()) {
                 openAgain();
             } else {
                 startEmpty(verdict.explanation());
@@ -401,12 +407,14 @@ public final class Member<D extends DurableState> {
         // A term from the clock would date the data of a following survivor after the order, and so end its rescue.
         long term = found.backend().needsUnusedTerm() && !isFollowing ? RestoreClock.termAt(clock.wallTimeMs()) : 0;
         MemberStorage<D> storage = opener.prepareRun(found, isFollowing ? 0 : data.rescuedAtMs(), term);
-        recovery = isFollowing ? recovery : Recovery.NONE; // in a later run, a force would remove the members added since
+        recovery =
+                isFollowing ? recovery : Recovery.NONE; // in a later run, a force would remove the members added since
         opener.setForcesNewCluster(false);
         fileWatch.onRun(storage.dataDir().id());
         MemberRun run = MemberRun.assemble(config, environment, application, storage);
         LocalFacts own = own(config, Findings.of(storage.dataDir(), storage.identity()));
-        Survey survey = survey(isFollowing ? () -> Situation.of(own, MemberState.FOLLOWING) : run.situation(own, storage, callers));
+        Survey survey = survey(
+                isFollowing ? () -> Situation.of(own, MemberState.FOLLOWING) : run.situation(own, storage, callers));
         RunStart start = new RunStart(run, steps, worker, listener, this::onStarted);
         phase = new Phase.Running(run, start, survey);
         steps.then(run.failure(), this::onNodeFailure);
@@ -472,7 +480,10 @@ public final class Member<D extends DurableState> {
         if (loss.action() == Action.SET_ASIDE) {
             startEmpty(String.valueOf(loss.getMessage()));
         } else if (loss.action() == Action.STOP) {
-            ports.tell(String.valueOf(loss.getMessage()), Level.ERROR, own(config, opener.read()).answerOnHold(null));
+            ports.tell(
+                    String.valueOf(loss.getMessage()),
+                    Level.ERROR,
+                    own(config, opener.read()).answerOnHold(null));
         } else {
             Situation lost = Situation.lost(own(config, opener.read()), loss);
             if (Verdict.ofFiles(lost).action() == Action.HEAL) {
@@ -490,8 +501,9 @@ public final class Member<D extends DurableState> {
         Level level = clock.nowNs() - leftNs < QUIET_HEALING.toNanos() ? Level.DEBUG : Level.ERROR;
         ports.tell(verdict.explanation(), level, verdict.answerToPeers());
         long lostId = verdict.situation().own().files.id();
-        ((Phase.Asking) phase).survey
-                .askForGeneration(verdict, (state, generation) -> leaveFor(() -> replace(lostId, state, generation)));
+        ((Phase.Asking) phase)
+                .survey.askForGeneration(
+                        verdict, (state, generation) -> leaveFor(() -> replace(lostId, state, generation)));
     }
 
     private void replace(long lostId, InitialState state, int generation) throws IOException, StartException {

@@ -1,7 +1,5 @@
 package dev.binnacle.replication;
 
-import dev.binnacle.replication.storage.Findings;
-import dev.binnacle.replication.apply.ApplyAgent;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.consensus.agent.ConsensusAgent;
@@ -22,6 +20,7 @@ import dev.binnacle.replication.serving.LocalFacts;
 import dev.binnacle.replication.serving.Situation;
 import dev.binnacle.replication.snapshot.SnapshotWorker;
 import dev.binnacle.replication.storage.DataDirRecord.Origin;
+import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.replication.storage.MemberFiles.Part;
 import dev.binnacle.replication.storage.MemberStorage;
 import dev.binnacle.statemachine.members.ClusterMember;
@@ -166,11 +165,13 @@ final class MemberRun {
             // Until the log is applied, the database may still list members that the log removes.
             boolean isApplied = context.applier().appliedIndex() > lastIndex;
             MemberTable now = isApplied ? context.applier().applied().table() : table;
-            return isOnlyMember && now.members().size() == 1 && admission.record().peers().isEmpty()
+            return isOnlyMember
+                            && now.members().size() == 1
+                            && admission.record().peers().isEmpty()
                     ? Situation.lone(own, gate.position(), table)
                     : Situation.withPeers(own, gate.position(), now, isCatchingUp(now));
         };
-        if (situation.get().isLone() ) {
+        if (situation.get().isLone()) {
             gate.reportCallers(callers, () -> situation.get().state() != MemberState.ORDER_UNCONFIRMED);
         }
         gate.reportRefusals(urls -> {
@@ -236,7 +237,9 @@ final class MemberRun {
     /** A store that began empty, and has never had a leader, would only show that it is empty. */
     boolean hasAnythingToShow() {
         ClusterMember self = ClusterMember.find(members(), context.memberId());
-        return storage.dataDir().origin() != Origin.EMPTY || admission.hasWrites() || (self != null && self.hasStarted());
+        return storage.dataDir().origin() != Origin.EMPTY
+                || admission.hasWrites()
+                || (self != null && self.hasStarted());
     }
 
     /** Whether this member has started with data, in a cluster whose other members can serve without it. */

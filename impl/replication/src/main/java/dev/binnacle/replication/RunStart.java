@@ -1,6 +1,5 @@
 package dev.binnacle.replication;
 
-import java.util.function.Consumer;
 import dev.binnacle.replication.Steps.FirstStep;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.runtime.Worker;
@@ -8,6 +7,7 @@ import dev.binnacle.replication.serving.Survey;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

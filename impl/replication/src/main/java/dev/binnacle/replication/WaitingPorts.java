@@ -1,10 +1,10 @@
 package dev.binnacle.replication;
 
-import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.healing.Callers;
-import dev.binnacle.replication.peer.WaitingMemberHandler;
+import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
+import dev.binnacle.replication.peer.WaitingMemberHandler;
 import dev.binnacle.transport.Transport;
 import dev.binnacle.wal.format.WalIdentity;
 import java.time.Duration;

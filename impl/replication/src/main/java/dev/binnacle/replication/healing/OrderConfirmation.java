@@ -30,7 +30,8 @@ final class OrderConfirmation implements ApplyObserver {
         this.isOrdered = dataDir.origin() == Origin.RESTORED && !dataDir.has(Note.DOUBTED);
         this.isRecorded = dataDir.has(Note.CONFIRMED);
         // A force ends with the removals of the other members, if there were any.
-        this.wasConfirmed = isRecorded || lastWriteIndex > Math.max(dataDir.forcedAfterIndex(), opened.lastRemovalIndex());
+        this.wasConfirmed =
+                isRecorded || lastWriteIndex > Math.max(dataDir.forcedAfterIndex(), opened.lastRemovalIndex());
         if (isOrdered && !isRecorded) {
             applier.watchForClientWriteAfter(opened.recovered().lastIndex());
             applier.addObserver(this);

@@ -1,6 +1,5 @@
 package dev.binnacle.replication.healing;
 
-import java.net.URI;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.ServerIds;
@@ -21,6 +20,7 @@ import dev.binnacle.transport.HandshakeRefusal;
 import dev.binnacle.transport.PeerHandler;
 import dev.binnacle.transport.PeerHttpResponse;
 import dev.binnacle.transport.Responder;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -171,8 +171,10 @@ public final class PeerGate implements PeerHandler {
     @Override
     public void onRefused(long byMemberId, HandshakeRefusal reason) {
         if (reason == HandshakeRefusal.REMOVED) {
-            LOG.warn("member {} says that this one was removed. If --force-new-cluster has done that, the files of this"
-                    + " member may have writes that the cluster lacks; they stay as they are", Long.toHexString(byMemberId));
+            LOG.warn(
+                    "member {} says that this one was removed. If --force-new-cluster has done that, the files of this"
+                            + " member may have writes that the cluster lacks; they stay as they are",
+                    Long.toHexString(byMemberId));
             onRemoval.run();
         } else if (reason != HandshakeRefusal.MEMBER_ID || !admission.hasWrites()) {
             // That refusal also comes from each member that waits, whose data matters only to a store without any.

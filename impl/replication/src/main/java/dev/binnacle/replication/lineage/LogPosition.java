@@ -13,11 +13,18 @@ import java.util.List;
  * @param isOrderConfirmed whether this member runs with files that an order has made, and a client has written since
  */
 public record LogPosition(
-        long clusterId, long restoreId, Lineage lineage, long lastWriteIndex, int voterCount, boolean wasLeader, boolean isOrderConfirmed) {
+        long clusterId,
+        long restoreId,
+        Lineage lineage,
+        long lastWriteIndex,
+        int voterCount,
+        boolean wasLeader,
+        boolean isOrderConfirmed) {
     public static final LogPosition WITHOUT_DATA = new LogPosition(0, 0, Lineage.UNKNOWN, 0);
 
     /** For files with which no member runs. */
-    public LogPosition(long clusterId, long restoreId, Lineage lineage, long lastWriteIndex, int voterCount, boolean wasLeader) {
+    public LogPosition(
+            long clusterId, long restoreId, Lineage lineage, long lastWriteIndex, int voterCount, boolean wasLeader) {
         this(clusterId, restoreId, lineage, lastWriteIndex, voterCount, wasLeader, false);
     }
 

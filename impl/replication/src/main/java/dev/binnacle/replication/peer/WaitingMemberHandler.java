@@ -12,7 +12,8 @@ import java.util.function.Supplier;
 /** The peer port of a member that does not run. It only says what the member has. */
 public record WaitingMemberHandler(Supplier<ClusterMembers> answer, Consumer<byte[]> callers) implements PeerHandler {
     /** For a transport that only sends requests. */
-    public static final PeerHandler NONE = new WaitingMemberHandler(() -> ClusterMembers.ofEmptyMember(Sender.UNKNOWN), introduction -> {});
+    public static final PeerHandler NONE =
+            new WaitingMemberHandler(() -> ClusterMembers.ofEmptyMember(Sender.UNKNOWN), introduction -> {});
 
     @Override
     public void onCall(byte[] introduction) {

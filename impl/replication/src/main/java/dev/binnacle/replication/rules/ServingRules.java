@@ -20,8 +20,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a member founds, joins, heals, waits or serves. Its state and its flags choose a list of rules, and the
- * first rule whose observation holds decides. A test compares these lists with those of the model {@code Serving.tla}.
+ * Decides whether a member founds, joins, heals, waits or serves. Its state and its flags choose a list of rules, and
+ * the first rule whose observation holds decides. A test compares these lists with those of the model {@code
+ * Serving.tla}.
  */
 public final class ServingRules {
     private static final Rule ASK_ALL = new Rule(Observation.ANSWER_PENDING, ASK);

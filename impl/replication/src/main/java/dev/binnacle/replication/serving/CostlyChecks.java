@@ -15,7 +15,8 @@ final class CostlyChecks {
     private record Result(Optional<Evidence> obstacle, long atNs) {}
 
     /** A check that has found an obstacle is repeated after the interval. One that has found none stands. */
-    Optional<Evidence> get(Observation observation, Duration interval, Clock clock, Supplier<Optional<Evidence>> check) {
+    Optional<Evidence> get(
+            Observation observation, Duration interval, Clock clock, Supplier<Optional<Evidence>> check) {
         Result last = results.get(observation);
         boolean isDue = last == null
                 || (last.obstacle.isPresent()

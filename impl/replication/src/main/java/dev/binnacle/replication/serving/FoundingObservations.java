@@ -152,7 +152,11 @@ final class FoundingObservations {
 
     /** Data that appears after a check has found none is that of a peer on the same volume. */
     Optional<Evidence> dataNearby() {
-        return round.checks.get(Observation.DATA_NEARBY, VOLUME_INTERVAL, own.clock, () -> own.data.otherData().map(Evidence::of));
+        return round.checks.get(
+                Observation.DATA_NEARBY,
+                VOLUME_INTERVAL,
+                own.clock,
+                () -> own.data.otherData().map(Evidence::of));
     }
 
     Optional<Evidence> clusterInBackup() {

@@ -1,32 +1,32 @@
 package dev.binnacle.replication.serving;
 
-import java.util.Map;
-import java.util.function.LongPredicate;
-import dev.binnacle.statemachine.members.ClusterMember;
-import dev.binnacle.wal.format.WalIdentity;
-import org.jspecify.annotations.Nullable;
-import dev.binnacle.replication.lineage.LogPosition;
-import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
-import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
 import dev.binnacle.replication.config.ClusterState;
 import dev.binnacle.replication.config.Explanations;
 import dev.binnacle.replication.config.PeerAddresses;
 import dev.binnacle.replication.config.ReplicaConfig;
+import dev.binnacle.replication.lineage.LogPosition;
 import dev.binnacle.replication.membership.InitialData;
+import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
+import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
 import dev.binnacle.replication.rules.Rescue;
 import dev.binnacle.replication.runtime.Clock;
 import dev.binnacle.replication.storage.ClusterIds;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.replication.storage.InitialState;
+import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.wal.format.WalIdentity;
 import java.net.URI;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What a member knows without asking. */
 public final class LocalFacts {

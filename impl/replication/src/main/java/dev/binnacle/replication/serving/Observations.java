@@ -37,7 +37,8 @@ final class Observations {
             case TWO_CLUSTERS -> answers.anyCluster(each -> !each.isSameCluster(answers.clusters.getFirst()));
             case OTHER_CLUSTER -> founding.otherCluster();
             case MEMBER_LIST_DIFFERS -> founding.differenceOfLists();
-            case DATA_NEARBY -> founding.dataNearby().filter(_ -> founding.awaiting().isEmpty());
+            case DATA_NEARBY ->
+                founding.dataNearby().filter(_ -> founding.awaiting().isEmpty());
             case DATA_WAITS -> Evidence.first(answers.withData, "", each -> each.members.isEmpty());
             case BAD_RESTORE_FLAGS -> answers.situation.own().flaw().map(Evidence::of);
             case BACKUP_HAS_CLUSTER -> founding.clusterInBackup();
@@ -59,7 +60,8 @@ final class Observations {
             case OTHERS_RUN -> recovery.running();
             case SURVIVOR_OUTDATED -> recovery.newerThanSurvivor();
             case SURVIVOR_EMPTY -> when(recovery.isSurvivorEmpty());
-            case PARTICIPANT_MISSING -> founding.missingAmong(recovery.participants().keySet());
+            case PARTICIPANT_MISSING ->
+                founding.missingAmong(recovery.participants().keySet());
             case OTHER_SETS_ASIDE_FIRST -> recovery.earlierParticipant();
             case NO_SOURCE -> when(answers.situation.sources().isEmpty());
             case WITNESSES_SILENT -> when(answers.round.areSilent(answers.situation.witnesses()));

@@ -56,7 +56,8 @@ final class RecoveryObservations {
         }
         Supplier<Optional<Evidence>> later =
                 () -> own.data.laterBackup(own.record()).map(Evidence::of);
-        return answers.round.checks.get(Observation.BACKUP_IS_NEWER, ChronoUnit.FOREVER.getDuration(), own.clock, later);
+        return answers.round.checks.get(
+                Observation.BACKUP_IS_NEWER, ChronoUnit.FOREVER.getDuration(), own.clock, later);
     }
 
     boolean isTooEarly() {
@@ -126,7 +127,8 @@ final class RecoveryObservations {
                 .reduce((one, other) -> other.isNewerThan(one.position()) ? other : one)
                 .flatMap(newest ->
                         own.namesOf(id -> id == newest.memberId()).findFirst().map(Evidence::of))
-                .or(() -> first(answers.present, "omitted", each -> isLeftOut(each) && each.sender.isNewerThan(survivor)));
+                .or(() -> first(
+                        answers.present, "omitted", each -> isLeftOut(each) && each.sender.isNewerThan(survivor)));
     }
 
     /** A member with a tail goes first, because it needs the positions of the others to see that this may go. */

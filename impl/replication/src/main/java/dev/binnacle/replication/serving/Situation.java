@@ -1,15 +1,13 @@
 package dev.binnacle.replication.serving;
 
-import java.util.Objects;
 import dev.binnacle.replication.config.StartException;
 import dev.binnacle.replication.lineage.LogPosition;
 import dev.binnacle.replication.rules.Action;
-import dev.binnacle.replication.rules.ServingRules;
 import dev.binnacle.replication.rules.Intent;
 import dev.binnacle.replication.rules.MemberState;
+import dev.binnacle.replication.rules.ServingRules;
 import dev.binnacle.replication.rules.StartRules.PartState;
 import dev.binnacle.replication.rules.StartRules.RecordState;
-import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataDirRecord.Note;
 import dev.binnacle.replication.storage.DataDirRecord.Origin;
 import dev.binnacle.replication.storage.DataLostException;
@@ -19,6 +17,7 @@ import dev.binnacle.statemachine.members.MemberTable;
 import java.net.URI;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -88,7 +87,8 @@ public record Situation(
                 && (files.log() != PartState.ABSENT || files.database() != PartState.ABSENT);
         boolean isNamed = own.isRestorer() && own.data.isRescueDue(files, own.clock.wallTimeMs());
         boolean isForced = own.config.storage().forcesNewCluster() && !files.isEmpty();
-        Intent intent = isForced ? Intent.FORCE : hasData && isNamed && loss.isOfFiles() ? Intent.SURVIVE : intentOf(own);
+        Intent intent =
+                isForced ? Intent.FORCE : hasData && isNamed && loss.isOfFiles() ? Intent.SURVIVE : intentOf(own);
         MemberState state = loss.action() == Action.PAUSE ? MemberState.PAUSED : MemberState.LOST;
         return new Situation(own, state, intent, null, MemberTable.EMPTY, loss);
     }
@@ -125,7 +125,8 @@ public record Situation(
     }
 
     public boolean isLone() {
-        return EnumSet.range(MemberState.LONE_UNWRITTEN, MemberState.ORDER_CONFIRMED).contains(state);
+        return EnumSet.range(MemberState.LONE_UNWRITTEN, MemberState.ORDER_CONFIRMED)
+                .contains(state);
     }
 
     LogPosition knownPosition() {
@@ -159,7 +160,8 @@ public record Situation(
         List<URI> ofData = own.files.isEmpty() || peers.isEmpty() ? List.of() : both(peers, own.config.peerUrls());
         return switch (state) {
             case EMPTY, JOINED -> listed;
-            case LONE_UNWRITTEN, LONE_WRITTEN, ORDER_UNCONFIRMED, ORDER_CONFIRMED -> roundCount % ROUNDS_PER_LIST == 1 ? listed : List.of();
+            case LONE_UNWRITTEN, LONE_WRITTEN, ORDER_UNCONFIRMED, ORDER_CONFIRMED ->
+                roundCount % ROUNDS_PER_LIST == 1 ? listed : List.of();
             case STOPPED, UNMET, SHARED_UNWRITTEN -> List.of();
             case FOLLOWING, REMOVED -> both(listed, peers);
             case LOST, PAUSED -> intent == Intent.FORCE || intent == Intent.SURVIVE ? List.of() : sources();

@@ -27,7 +27,9 @@ final class StoreObservations {
 
     // ---- for a store without writes
 
-    /** The state existing founds nothing, so these may be the flags of a member to which others are still to be added. */
+    /**
+     * The state existing founds nothing, so these may be the flags of a member to which others are still to be added.
+     */
     boolean doFlagsListOthers() {
         return !own.listedUrls.isEmpty() && (situation.intent() != Intent.EXISTING || hasOtherUrls());
     }
@@ -38,7 +40,8 @@ final class StoreObservations {
     }
 
     boolean shouldShareStore(Answer other) {
-        boolean isPeer = !other.isOwn() && other.hasOwnToken() && peerAt(other.url).isPresent();
+        boolean isPeer =
+                !other.isOwn() && other.hasOwnToken() && peerAt(other.url).isPresent();
         return other.hasData() && (situation.isLone() ? other.isInFlags() : isPeer);
     }
 
@@ -60,10 +63,12 @@ final class StoreObservations {
      */
     Optional<Evidence> possibleTwin() {
         Round round = answers.round;
-        boolean isAnyUnknown = own.listedUrls.stream().filter(round.urls::contains).anyMatch(url -> {
-            Answer answer = round.replies.get(url);
-            return answer == null || answer.mayHaveData();
-        });
+        boolean isAnyUnknown = own.listedUrls.stream()
+                .filter(round.urls::contains)
+                .anyMatch(url -> {
+                    Answer answer = round.replies.get(url);
+                    return answer == null || answer.mayHaveData();
+                });
         boolean isMeant = own.config.storage().forcesNewCluster() || position().wasLeader();
         List<String> urls = situation.table().members().getFirst().peerUrls();
         return when(isAnyUnknown && !isMeant && hasOtherUrls(), "", String.join(",", urls));
@@ -130,8 +135,9 @@ final class StoreObservations {
     // ---- for a member with peers and data
 
     /**
-     * The peer has other files than this member has met, so its order is the later one. An address alone proves nothing,
-     * because an unrelated store may have taken it over. A store that lists this member refuses its handshakes instead.
+     * The peer has other files than this member has met, so its order is the later one. An address alone proves
+     * nothing, because an unrelated store may have taken it over. A store that lists this member refuses its handshakes
+     * instead.
      */
     boolean hasReplaced(Answer other) {
         ClusterMember peer = peerAt(other.url).orElse(null);

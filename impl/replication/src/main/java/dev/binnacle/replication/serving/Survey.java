@@ -126,7 +126,8 @@ public final class Survey {
     private void onResult(URI url, @Nullable ClusterMembers reply, @Nullable Throwable failure) {
         asked.remove(url);
         if (reply == null) {
-            Throwable cause = Objects.requireNonNullElse(Objects.requireNonNull(failure).getCause(), failure);
+            Throwable cause =
+                    Objects.requireNonNullElse(Objects.requireNonNull(failure).getCause(), failure);
             round.fail(url, Objects.requireNonNullElse(cause.getMessage(), cause));
         } else {
             Answer answer = new Answer(url, reply, situation.get().own());

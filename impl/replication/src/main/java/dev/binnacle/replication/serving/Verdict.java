@@ -1,15 +1,14 @@
 package dev.binnacle.replication.serving;
 
-import java.util.Set;
-import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.config.Explanations;
+import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.peer.PeerRpcCodec.Sender;
 import dev.binnacle.replication.rules.Action;
-import dev.binnacle.replication.rules.ServingRules;
 import dev.binnacle.replication.rules.Intent;
-import dev.binnacle.replication.rules.ServingRules.Rule;
-import dev.binnacle.replication.rules.Observation;
 import dev.binnacle.replication.rules.MemberState;
+import dev.binnacle.replication.rules.Observation;
+import dev.binnacle.replication.rules.ServingRules;
+import dev.binnacle.replication.rules.ServingRules.Rule;
 import dev.binnacle.replication.storage.DataDirRecord;
 import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
 import dev.binnacle.replication.storage.DataDirRecord.Note;
@@ -19,6 +18,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -83,13 +83,16 @@ public final class Verdict {
         boolean hasConflict = situation.awaitsRescue() && situation.loss() != null;
         String words =
                 Explanations.of(key, this::valueOf) + (hasConflict ? Explanations.of("conflict", this::valueOf) : "");
-        return restores() || (action() == Action.WAIT && !isBesideOtherStore()) ? Explanations.of("waits", detail -> words) : words;
+        return restores() || (action() == Action.WAIT && !isBesideOtherStore())
+                ? Explanations.of("waits", detail -> words)
+                : words;
     }
 
     /** Whether the member keeps its data away from clients because of another store, which needs an operator. */
     public boolean isBesideOtherStore() {
         return situation.state() == MemberState.STOPPED
-                || Set.of(Observation.OUTVOTED, Observation.OUTGROWN, Observation.REPLACED).contains(rule.observation());
+                || Set.of(Observation.OUTVOTED, Observation.OUTGROWN, Observation.REPLACED)
+                        .contains(rule.observation());
     }
 
     private @Nullable Object valueOf(String name) {
@@ -135,8 +138,8 @@ public final class Verdict {
     }
 
     /**
-     * What the member tells its peers while it waits. Beside other data, or while a rescue is due, it names no data dir,
-     * so that no peer with auto founds a cluster either.
+     * What the member tells its peers while it waits. Beside other data, or while a rescue is due, it names no data
+     * dir, so that no peer with auto founds a cluster either.
      */
     public ClusterMembers answerToPeers() {
         boolean isEmpty = own.files.isEmpty() && !situation.hasLost();
@@ -151,8 +154,9 @@ public final class Verdict {
 
     /** After {@link Action#JOIN} or {@link Action#FOUND}: the state for the new files. */
     public InitialState state() {
-        Answer cluster =
-                situation.state() == MemberState.REMOVED ? answer() : founding.awaiting().orElse(null);
+        Answer cluster = situation.state() == MemberState.REMOVED
+                ? answer()
+                : founding.awaiting().orElse(null);
         if (cluster == null) {
             return own.isAuto ? own.plan.withPeers(founding.agreeing(answers.present)) : own.plan;
         }

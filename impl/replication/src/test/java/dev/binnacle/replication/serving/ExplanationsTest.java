@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.replication.config.Explanations;
 import dev.binnacle.replication.rules.Action;
-import dev.binnacle.replication.rules.ServingRules;
 import dev.binnacle.replication.rules.Intent;
+import dev.binnacle.replication.rules.MemberState;
+import dev.binnacle.replication.rules.ServingRules;
 import dev.binnacle.replication.rules.ServingRules.Rule;
 import java.util.EnumSet;
-import dev.binnacle.replication.rules.MemberState;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

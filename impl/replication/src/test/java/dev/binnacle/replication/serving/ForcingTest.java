@@ -60,7 +60,8 @@ class ForcingTest {
         var record = DataDirRecord.create(new SplittableRandom(1), 0, DataDirRecord.Origin.EMPTY, otherUrls);
         var identity = new WalIdentity(CLUSTER_ID, 1);
         Findings files = new Findings(recordState, log, PartState.INTACT, record, identity, record.label(), "");
-        var own = new LocalFacts(new Settings().config(), files, new PeerAddresses(Optional::of), data, new ManualClock());
+        var own = new LocalFacts(
+                new Settings().config(), files, new PeerAddresses(Optional::of), data, new ManualClock());
         return Situation.forced(own, log == PartState.INTACT ? position(OWN_INDEX) : null);
     }
 

@@ -132,7 +132,8 @@ class LoneMemberTest {
     @Test
     void beside_a_listed_lone_store_with_data_a_member_stops_if_it_has_writes_and_else_gives_way() {
         settings = new Settings().initialCluster(1, 2).joining();
-        var sender = new Sender(2, ClusterIds.ofToken("token"), Map.of(), new LogPosition(8, 0, Lineage.UNKNOWN, 5, 0, true));
+        var sender = new Sender(
+                2, ClusterIds.ofToken("token"), Map.of(), new LogPosition(8, 0, Lineage.UNKNOWN, 5, 0, true));
         answers.replies.put(Members.peerUrl(2), new ClusterMembers(8, Members.voters(2), 0, sender));
         assertThat(action()).isEqualTo(Action.STOP);
 
@@ -200,7 +201,8 @@ class LoneMemberTest {
         isLeader = false;
         settings = new Settings().initialCluster(1, 2, 3);
         for (long id : List.of(2L, 3L)) {
-            var sender = new Sender(id, ClusterIds.ofToken("token"), Map.of(1L, new KnownDataDir(0, record.id())), null);
+            var sender =
+                    new Sender(id, ClusterIds.ofToken("token"), Map.of(1L, new KnownDataDir(0, record.id())), null);
             answers.replies.put(Members.peerUrl(id), new ClusterMembers(9, Members.voters(1, 2, 3), 0, sender));
         }
 

@@ -37,8 +37,8 @@ class SurveyTest {
         Findings files = Findings.of(record, new WalIdentity(9, 1));
         var own = new LocalFacts(settings.config(), files, new PeerAddresses(Optional::of), InitialData.NONE, clock);
         Worker worker = new Worker(new ManualExecutor(clock), failure -> {});
-        Survey survey =
-                new Survey(() -> Situation.of(own, MemberState.JOINED), new Callers(), this::open, worker, verdicts::add);
+        Survey survey = new Survey(
+                () -> Situation.of(own, MemberState.JOINED), new Callers(), this::open, worker, verdicts::add);
         survey.beginRound();
         return survey;
     }

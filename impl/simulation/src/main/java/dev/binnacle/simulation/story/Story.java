@@ -60,10 +60,10 @@ public record Story(List<Step> steps) {
         BACK,
         /**
          * {@code restore rue- [for-clients] [keeping-flags] [for-good]}: each member is restored from the moment 0 by
-         * binnacle restore or by etcdutl, or is emptied, or is left alone. As the manual says, its {@code --initial-cluster}
-         * then lists all members, unless the operator keeps the flags. The letter d stands for a restore that gets only
-         * the data dir, and o for one that names only this member. A restore for good gives up the later writes of the
-         * members that are left alone, even if these are a majority.
+         * binnacle restore or by etcdutl, or is emptied, or is left alone. As the manual says, its {@code
+         * --initial-cluster} then lists all members, unless the operator keeps the flags. The letter d stands for a
+         * restore that gets only the data dir, and o for one that names only this member. A restore for good gives up
+         * the later writes of the members that are left alone, even if these are a majority.
          */
         RESTORE,
         /** All members lose their volumes, and get the flag that restores the moment 0. It stays. */

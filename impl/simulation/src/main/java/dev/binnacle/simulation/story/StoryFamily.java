@@ -281,7 +281,8 @@ public enum StoryFamily {
 
     private Story complete(String text) {
         Story story = Story.parse(text);
-        if (List.of(ORIGINS, SIZES, LONE_MEMBERS, DATA_DECIDES, WRONG_SURVIVORS, MOVES).contains(this)) {
+        if (List.of(ORIGINS, SIZES, LONE_MEMBERS, DATA_DECIDES, WRONG_SURVIVORS, MOVES)
+                .contains(this)) {
             return story.has(Verb.EXPECT) ? story : Story.parse(text + "; expect service");
         }
         return Story.parse(withSomeOrigin(story) + "; " + Endings.of(story.text()));

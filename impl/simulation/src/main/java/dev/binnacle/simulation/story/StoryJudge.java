@@ -1,13 +1,13 @@
 package dev.binnacle.simulation.story;
 
-import dev.binnacle.etcd.api.WatchGrpc;
-import dev.binnacle.etcd.api.WatchRequest;
-import dev.binnacle.etcd.api.WatchCreateRequest;
 import com.google.protobuf.ByteString;
 import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.PutRequest;
 import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.ResponseHeader;
+import dev.binnacle.etcd.api.WatchCreateRequest;
+import dev.binnacle.etcd.api.WatchGrpc;
+import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.simulation.machine.EventQueue;
 import dev.binnacle.simulation.machine.OperatedMachine;
 import dev.binnacle.spec.invariant.InvariantViolation;
@@ -196,11 +196,14 @@ final class StoryJudge {
 
     /** Such a read may be stale. But an empty answer, or an empty snapshot, would pass for the whole store. */
     void peek(OperatedMachine machine) {
-        machine.call(KVGrpc.getRangeMethod(), ALL_KEYS.toBuilder().setSerializable(true).build(), response -> {
-            if (response.getCount() == 0 && !period.acknowledged.isEmpty()) {
-                fail("NothingShown", machine, "shows an empty store");
-            }
-        });
+        machine.call(
+                KVGrpc.getRangeMethod(),
+                ALL_KEYS.toBuilder().setSerializable(true).build(),
+                response -> {
+                    if (response.getCount() == 0 && !period.acknowledged.isEmpty()) {
+                        fail("NothingShown", machine, "shows an empty store");
+                    }
+                });
     }
 
     /** @param onNews runs when the client gets a write, or learns that it must read again */
@@ -209,11 +212,14 @@ final class StoryJudge {
                 .setKey(ALL_KEYS.getKey())
                 .setRangeEnd(ALL_KEYS.getRangeEnd())
                 .setStartRevision(seenRevision + 1);
-        machine.call(WatchGrpc.getWatchMethod(), WatchRequest.newBuilder().setCreateRequest(create).build(), response -> {
-            if (response.getEventsCount() > 0 || response.getCompactRevision() > 0) {
-                onNews.run();
-            }
-        });
+        machine.call(
+                WatchGrpc.getWatchMethod(),
+                WatchRequest.newBuilder().setCreateRequest(create).build(),
+                response -> {
+                    if (response.getEventsCount() > 0 || response.getCompactRevision() > 0) {
+                        onNews.run();
+                    }
+                });
     }
 
     private void see(OperatedMachine machine, Period asked, ResponseHeader header) {

@@ -1,7 +1,5 @@
 package dev.binnacle.simulation.story;
 
-import java.util.Set;
-import java.util.LinkedHashSet;
 import dev.binnacle.etcd.api.MaintenanceGrpc;
 import dev.binnacle.etcd.api.MoveLeaderRequest;
 import dev.binnacle.raft.RaftConfig;
@@ -15,7 +13,9 @@ import dev.binnacle.simulation.scenario.SimulationConfig;
 import dev.binnacle.simulation.scenario.SimulationScenario;
 import dev.binnacle.simulation.story.Story.Step;
 import dev.binnacle.spec.invariant.InvariantViolation;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;

@@ -25,8 +25,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * TLC walks through {@code Identity.tla} at random, beyond the bounds of its models, and checks all properties. The real
- * survey then gets the files, flags and answers of each decision on the way, and must decide the same.
+ * TLC walks through {@code Identity.tla} at random, beyond the bounds of its models, and checks all properties. The
+ * real survey then gets the files, flags and answers of each decision on the way, and must decide the same.
  */
 class IdentityWalkTest {
     private static final int STEP_COUNT = 30;
@@ -34,8 +34,9 @@ class IdentityWalkTest {
     private static final String PROPERTIES = "NoWriteGivenUp OneStore NoDeadEnd NothingShownBeforeLeader"
             + " EmptyStoreGivesWay WaitingIsNotOff ConfirmedOrderServes";
 
-    private static final String ALL_EVENTS = "Member={1,2,3} State=\"NEW\" ListsAll=TRUE HasBackup=FALSE Forgotten=FALSE"
-            + " MaxWipes=3 MaxWrites=3 MaxChanges=2 MaxRestores=2 MaxRescues=1 MaxForces=1 MaxHistories=5 MaxDelays=2";
+    private static final String ALL_EVENTS =
+            "Member={1,2,3} State=\"NEW\" ListsAll=TRUE HasBackup=FALSE Forgotten=FALSE"
+                    + " MaxWipes=3 MaxWrites=3 MaxChanges=2 MaxRestores=2 MaxRescues=1 MaxForces=1 MaxHistories=5 MaxDelays=2";
 
     private static final String NO_EVENTS = "MaxWipes=0 MaxChanges=0 MaxRestores=0 MaxRescues=0 MaxForces=0 ";
 
@@ -98,7 +99,8 @@ class IdentityWalkTest {
     }
 
     private static void assertThatCodeAgrees(List<ModelDecision> decisions) throws StartException {
-        List<ModelDecision> comparable = decisions.stream().filter(each -> !each.needsMemory()).toList();
+        List<ModelDecision> comparable =
+                decisions.stream().filter(each -> !each.needsMemory()).toList();
         List<String> differences = new ArrayList<>();
         for (ModelDecision decision : comparable) {
             decision.difference().ifPresent(differences::add);
@@ -109,7 +111,8 @@ class IdentityWalkTest {
 
     private static List<ModelDecision> decisionsOn(List<String> settings, int walkCount) throws IOException {
         String text;
-        try (InputStream in = Objects.requireNonNull(IdentityWalkTest.class.getResourceAsStream("/identity-walks.txt"))) {
+        try (InputStream in =
+                Objects.requireNonNull(IdentityWalkTest.class.getResourceAsStream("/identity-walks.txt"))) {
             text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
         var walks = new SpecValues.Walks(walkCount, STEP_COUNT, Seeds.of(1));

@@ -56,7 +56,9 @@ final class ModelDecision {
     Optional<String> difference() throws StartException {
         Optional<String> ofCode = ofCode();
         boolean isNeedless = !fields.text("pending").isEmpty() && !hasAskedPending;
-        return isNeedless || ofCode.equals(ofModel()) ? Optional.empty() : Optional.of(intent() + " model " + ofModel() + " code " + ofCode + ": " + line);
+        return isNeedless || ofCode.equals(ofModel())
+                ? Optional.empty()
+                : Optional.of(intent() + " model " + ofModel() + " code " + ofCode + ": " + line);
     }
 
     /** Empty if the member asks on, because an answer is pending. */
@@ -69,7 +71,9 @@ final class ModelDecision {
     /** The last verdict of a real survey, once it has all answers that are not pending. */
     private Optional<String> ofCode() throws StartException {
         ManualClock clock = new ManualClock();
-        List<ModelMember> all = members.stream().map(each -> new ModelMember(each, fields, members, clock)).toList();
+        List<ModelMember> all = members.stream()
+                .map(each -> new ModelMember(each, fields, members, clock))
+                .toList();
         ModelMember asker = all.get(fields.number("member") - 1);
         Situation situation = asker.situation(fields.text("state"), fields.text("intent"));
         Callers callers = new Callers();
@@ -77,7 +81,13 @@ final class ModelDecision {
         FakeTransport transport = new FakeTransport(clock);
         List<Verdict> verdicts = new ArrayList<>();
         List<Throwable> failures = new ArrayList<>();
-        new Survey(() -> situation, callers, () -> transport, new Worker(new ManualExecutor(clock), failures::add), verdicts::add).beginRound();
+        new Survey(
+                        () -> situation,
+                        callers,
+                        () -> transport,
+                        new Worker(new ManualExecutor(clock), failures::add),
+                        verdicts::add)
+                .beginRound();
         clock.settle();
         for (List<SentRequest> open = transport.takeRequests(); !open.isEmpty(); open = transport.takeRequests()) {
             for (SentRequest request : open) {
@@ -93,9 +103,11 @@ final class ModelDecision {
 
     /** A member with peers hears of those that refuse it. */
     private static List<Integer> callersOf(ModelMember asker, List<ModelMember> all) {
-        boolean hasPeers = asker.fields().number("history") != 0 && asker.fields().set("voters").size() > 1;
+        boolean hasPeers = asker.fields().number("history") != 0
+                && asker.fields().set("voters").size() > 1;
         return all.stream()
-                .filter(other -> hasPeers ? asker.fields().set("voters").contains(other.number()) : other.calls(asker.number()))
+                .filter(other ->
+                        hasPeers ? asker.fields().set("voters").contains(other.number()) : other.calls(asker.number()))
                 .map(ModelMember::number)
                 .filter(number -> number != asker.number())
                 .toList();
@@ -103,7 +115,8 @@ final class ModelDecision {
 
     private void respond(SentRequest request, ModelMember asker, List<ModelMember> all) throws StartException {
         ModelMember receiver = all.stream()
-                .filter(each -> each.number() != asker.number() && Members.peerUrl(each.number()).equals(request.receiver()))
+                .filter(each -> each.number() != asker.number()
+                        && Members.peerUrl(each.number()).equals(request.receiver()))
                 .findFirst()
                 .orElse(null);
         if (receiver == null) {

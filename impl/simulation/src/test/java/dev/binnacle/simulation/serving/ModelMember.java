@@ -1,6 +1,5 @@
 package dev.binnacle.simulation.serving;
 
-import java.util.TreeMap;
 import dev.binnacle.replication.config.ClusterState;
 import dev.binnacle.replication.config.PeerAddresses;
 import dev.binnacle.replication.config.ReplicaConfig;
@@ -39,11 +38,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * One member of a state of the model, as the flags, files and answers of a real member. It only translates, and knows no
- * rule.
+ * One member of a state of the model, as the flags, files and answers of a real member. It only translates, and knows
+ * no rule.
  *
  * @param decision says what the backup has
  * @param all the members of that state
@@ -88,12 +88,14 @@ record ModelMember(Fields fields, Fields decision, List<Fields> all, Clock clock
     }
 
     private long idOf(int member) {
-        boolean isFounder = fields.set("founders").contains(member) && !fields.set("added").contains(member);
+        boolean isFounder =
+                fields.set("founders").contains(member) && !fields.set("added").contains(member);
         return isFounder ? founderId(member) : ADDED_IDS + member;
     }
 
     private long clusterId() {
-        return ClusterIds.ofCluster(fields.set("founders").stream().map(this::founderId).toList());
+        return ClusterIds.ofCluster(
+                fields.set("founders").stream().map(this::founderId).toList());
     }
 
     private long restoreId() {
@@ -134,13 +136,23 @@ record ModelMember(Fields fields, Fields decision, List<Fields> all, Clock clock
 
     private Findings files() {
         if (history() == 0) {
-            var empty = new DataDirRecord(dataDirOf(fields), 0, Origin.EMPTY, 0, Stage.CREATING, 0, Map.of(), config().cluster().otherUrls(), Map.of());
+            var empty = new DataDirRecord(
+                    dataDirOf(fields),
+                    0,
+                    Origin.EMPTY,
+                    0,
+                    Stage.CREATING,
+                    0,
+                    Map.of(),
+                    config().cluster().otherUrls(),
+                    Map.of());
             return new Findings(RecordState.NEW, PartState.ABSENT, PartState.ABSENT, empty, null, Label.NONE, "");
         }
         long memberId = fields.is("note", "removed") ? REMOVED_ID : idOf(number());
         Origin origin = fields.holds("isOrdered") ? Origin.RESTORED : Origin.EMPTY;
         List<URI> others = DataDirRecord.urlsOfOthers(members(), idOf(number()));
-        var record = new DataDirRecord(dataDirOf(fields), 0, origin, restoreId(), Stage.COMPLETE, 0, peers(), others, Map.of());
+        var record = new DataDirRecord(
+                dataDirOf(fields), 0, origin, restoreId(), Stage.COMPLETE, 0, peers(), others, Map.of());
         return Findings.of(record.with(Note.RIVAL, fields.is("note", "rival")), new WalIdentity(clusterId(), memberId));
     }
 
@@ -149,7 +161,8 @@ record ModelMember(Fields fields, Fields decision, List<Fields> all, Clock clock
         int writeCount = fields.set("log").size();
         var lineage = new Lineage(List.of(new TermSpan(2, 2L * history(), 1, writeCount + 1L)), writeCount + 1L);
         long lastWriteIndex = writeCount == 0 ? 0 : writeCount + 1;
-        return new LogPosition(clusterId(), restoreId(), lineage, lastWriteIndex, 0, runs(), fields.holds("isConfirmed"));
+        return new LogPosition(
+                clusterId(), restoreId(), lineage, lastWriteIndex, 0, runs(), fields.holds("isConfirmed"));
     }
 
     // ---- flags
@@ -158,13 +171,20 @@ record ModelMember(Fields fields, Fields decision, List<Fields> all, Clock clock
         ReplicaConfig usual = new Settings().config();
         Map<String, List<URI>> listed = fields.set("list").stream()
                 .collect(Collectors.toMap(member -> "m" + member, member -> urlsOf(List.of(member))));
-        var cluster = new ReplicaConfig.Cluster("m" + number(), listed, ClusterState.valueOf(fields.text("intent")), TOKEN, true, 1);
+        var cluster = new ReplicaConfig.Cluster(
+                "m" + number(), listed, ClusterState.valueOf(fields.text("intent")), TOKEN, true, 1);
         var storage = new ReplicaConfig.Storage(10_000, 5_000, true, fields.holds("forced"));
-        return new ReplicaConfig(usual.paths(), urlsOf(List.of(number())), usual.clientUrls(), cluster, usual.timing(), storage);
+        return new ReplicaConfig(
+                usual.paths(), urlsOf(List.of(number())), usual.clientUrls(), cluster, usual.timing(), storage);
     }
 
     private LocalFacts own() {
-        return new LocalFacts(config(), files(), new PeerAddresses(Optional::of), new Backup(fields.set("survivor"), decision), clock);
+        return new LocalFacts(
+                config(),
+                files(),
+                new PeerAddresses(Optional::of),
+                new Backup(fields.set("survivor"), decision),
+                clock);
     }
 
     private record Backup(List<Integer> survivor, Fields decision) implements InitialData {
@@ -213,7 +233,8 @@ record ModelMember(Fields fields, Fields decision, List<Fields> all, Clock clock
             return Situation.withoutEntries(own());
         }
         var table = new MemberTable(members(), Set.of());
-        boolean isLone = fields.set("voters").equals(List.of(number())) && peers().isEmpty() && !fields.is("note", "removed");
+        boolean isLone =
+                fields.set("voters").equals(List.of(number())) && peers().isEmpty() && !fields.is("note", "removed");
         return isLone ? Situation.lone(own(), position(), table) : Situation.withPeers(own(), position(), table, false);
     }
 
@@ -222,7 +243,8 @@ record ModelMember(Fields fields, Fields decision, List<Fields> all, Clock clock
         if (!runs()) {
             return fields.is("answer", "silent")
                     ? Optional.empty()
-                    : Optional.of(Verdict.ofFiles(situation(fields.is("answer", "due"))).answerToPeers());
+                    : Optional.of(Verdict.ofFiles(situation(fields.is("answer", "due")))
+                            .answerToPeers());
         }
         long id = idOf(number());
         Map<Long, KnownDataDir> dataDirs = new TreeMap<>(peers());

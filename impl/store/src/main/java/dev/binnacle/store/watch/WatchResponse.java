@@ -99,7 +99,8 @@ public sealed interface WatchResponse {
      * @param isForeign whether its start revision belongs to another history; {@code compactRevision} is then the
      *     revision of the store
      */
-    record Canceled(long watchId, long revision, long compactRevision, boolean isForbidden, boolean isForeign) implements WatchResponse {
+    record Canceled(long watchId, long revision, long compactRevision, boolean isForbidden, boolean isForeign)
+            implements WatchResponse {
         public Canceled(long watchId, long revision, long compactRevision, boolean isForbidden) {
             this(watchId, revision, compactRevision, isForbidden, false);
         }

@@ -22,7 +22,8 @@ class ForeignWatchTest {
     private void watchFrom(long revision) {
         var options = new WatchRequest.Options(false, false, false, false);
         stream.request(
-                new WatchRequest.Create(0, KeyRange.single(new byte[] {'a'}), revision, options, _ -> true), store.view());
+                new WatchRequest.Create(0, KeyRange.single(new byte[] {'a'}), revision, options, _ -> true),
+                store.view());
         received.clear();
     }
 
