@@ -156,7 +156,7 @@ StateOf(w, m) ==
 Answers(w, m) ==
   LET a == Each(LAMBDA n : IF w.delayed # <<>> /\ w.delayed[1] = m /\ w.delayed[2] = n THEN w.delayed[3]
                            ELSE IF n \in Asked(w, m) THEN AnswerOf(w, n) ELSE Silence)
-      isBesideData == IF IsLone(w, m) THEN w.disk[m].log # {}
+      isBesideData == IF IsLone(w, m) THEN StateOf(w, m) # "LONE_UNWRITTEN"
                       ELSE /\ StateOf(w, m) \in {"EMPTY", "JOINED"} /\ w.mode[m] # "lost"
                            /\ \E n \in Member : HasData(a[n])
       Counts(n) == ~isBesideData \/ \E k \in Member : MayHaveData(a[k]) /\ HaveSameIds(w, a[k].h, a[n].h)
@@ -209,26 +209,34 @@ HasUrls(w, m) == w.history[w.disk[m].h].hasUrls
 
 Replacing(w, m, a) == {n \in Clusters(a) \cap w.disk[m].met : a[n].isConfirmed /\ n \notin Listing(a, m) /\ a[n].h # w.disk[m].h}
 
-\* A member that waits beside the store that has replaced it remembers that when the store falls silent.
+\* A member that waits beside another store remembers its members as witnesses, and they count when they fall silent.
+Outvoting(w, m, a) ==
+  {n \in Listing(a, m) :
+     /\ IsMajority({k \in Clusters(a) : HaveSameIds(w, a[k].h, a[n].h)} \cup {k \in w.witnesses[m] : IsSilent(a[k])},
+                   a[n].of.voters)
+     /\ n \in ListOf(w, m) \cup Knowing(a, m)}
+
+\* Without the machines that were only added.
+Peers(w, m) == Voters(w, m) \ (w.history[w.disk[m].h].added \ w.disk[m].met)
+
 StoreSees(w, m, a, observation) ==
   LET h == w.disk[m].h
       listed == ListOf(w, m) \ {m}
+      lone == {n \in Clusters(a) \cap listed :
+                 a[n].of.voters = {n} /\ a[n].log # {} /\ ~(Runs(w, m) /\ Outranks(w.history[h], a[n].of))}
   IN CASE observation = "FLAGS_LIST_OTHERS" -> listed # {} /\ IntentOf(w, m) # "EXISTING"
        [] observation = "EXPECTED" -> Listing(a, m) # {}
        [] observation = "DATA_ELSEWHERE" ->
-            \E n \in IF IsLone(w, m) THEN listed ELSE Voters(w, m) :
+            \E n \in IF IsLone(w, m) THEN listed ELSE Peers(w, m) :
               HasData(a[n]) /\ (IsLone(w, m) \/ a[n].kind = "due" \/ ~HaveSameIds(w, a[n].h, h))
        [] observation = "TWIN_POSSIBLE" ->
             /\ ~HasUrls(w, m) /\ ~Runs(w, m) /\ m \notin w.forced
             /\ \E n \in listed : IsSilent(a[n]) \/ MayHaveData(a[n])
        [] observation = "OWN_CLUSTER_CALLS" -> \E n \in Knowing(a, m) : a[n].of.founders = w.history[h].founders
-       [] observation = "OUTVOTED" ->
-            \E n \in Listing(a, m) : /\ IsMajority({k \in Clusters(a) : HaveSameIds(w, a[k].h, a[n].h)}, a[n].of.voters)
-                                     /\ n \in listed \cup Knowing(a, m)
-       [] observation = "OTHER_LONE_STORE" ->
-            \E n \in Clusters(a) \cap listed :
-              a[n].of.voters = {n} /\ a[n].log # {} /\ ~(Runs(w, m) /\ Outranks(w.history[h], a[n].of))
-       [] observation = "OTHER_STORE_RUNS" -> \E n \in Member : MayHaveData(a[n])
+       [] observation = "OUTVOTED" -> Outvoting(w, m, a) # {}
+       [] observation = "OTHER_LONE_STORE" -> lone # {}
+       [] observation = "RIVAL_ORDER" -> \E n \in lone \cup (Outvoting(w, m, a) \ Knowing(a, m)) : a[n].isConfirmed
+       [] observation = "FORMER_MEMBER_CALLS" -> \E n \in Listing(a, m) : HasData(a[n])
        [] observation = "REPLACED" -> Replacing(w, m, a) # {} \/ \E n \in w.witnesses[m] : IsSilent(a[n])
        [] OTHER -> FALSE
 
@@ -360,9 +368,11 @@ ActLone(w, m, a) ==
   IN CASE action \in {"SERVE", "WARN"} -> IF Runs(w, m) THEN w ELSE Break(Run(w, m), "OneStore", hasTwin)
        [] action = "SET_ASIDE" -> Drop(w, m)
        [] action = "STOP" ->
-            Break([w EXCEPT !.mode[m] = "waits", !.disk[m].note = "rival"],
-                  "EmptyStoreGivesWay", isAloneWithData /\ w.delayed = <<>>)
-       [] action = "WAIT" -> Mode(w, m, "waits")
+            Break(Break([Mode(w, m, "waits") EXCEPT !.disk[m].note = "rival"],
+                        "EmptyStoreGivesWay", isAloneWithData /\ w.delayed = <<>>),
+                  "ConfirmedOrderServes", IsConfirmed(w, m) /\ \A n \in Clusters(a) : ~a[n].isConfirmed)
+       [] action = "WAIT" ->
+            Lose(w, m, "waits", {n \in w.witnesses[m] : IsSilent(a[n])} \cup Outvoting(w, m, a))
        [] OTHER -> w
 
 Force(w, m, a) ==
@@ -475,9 +485,11 @@ Write(w, h, write) ==
 \* The assumption Witness.
 MayLoseDisk(w, m) ==
   LET h == w.disk[m].h
-  IN h # 0 /\ \/ /\ w.history[h].kind = "restored" /\ m \notin w.history[h].added
-                 /\ w.history[h].log \subseteq LogOf(w, {n \in Member \ {m} : w.disk[n].h = h})
-              \/ \A n \in Member \ {m} : w.disk[n].h = h => m \in w.disk[n].met
+      of == w.history[h]
+      rest == {n \in Member \ {m} : w.disk[n].h = h}
+      gone == IF of.kind = "restored" THEN {m} \cup (of.voters \ rest) ELSE {m}
+  IN h # 0 /\ \/ of.kind = "restored" /\ m \notin of.added /\ of.log \subseteq LogOf(w, rest)
+              \/ \A n \in rest : gone \subseteq w.disk[n].met
 
 Init ==
   /\ \E forced \in IF Forgotten THEN {{m} : m \in Member} ELSE {{}},
@@ -544,7 +556,8 @@ OneStore ==
        Serves(world, m) /\ Serves(world, n) /\ world.disk[m].h # world.disk[n].h =>
          /\ m \in Voters(world, n) => m \notin world.disk[n].met /\ (n \in ListOf(world, m) => IsConfirmed(world, m))
          /\ IsLone(world, m) /\ IsLone(world, n) /\ m \in ListOf(world, n) /\ world.disk[m].log # {} =>
-              IsConfirmed(world, n) \/ Outranks(world.history[world.disk[n].h], world.history[world.disk[m].h])
+              \/ IsConfirmed(world, n) /\ ~IsConfirmed(world, m)
+              \/ Outranks(world.history[world.disk[n].h], world.history[world.disk[m].h])
 
 \* A store that began empty, and has never had a leader, shows nothing.  A leader needs a majority that has met.
 NothingShownBeforeLeader ==
@@ -553,12 +566,13 @@ NothingShownBeforeLeader ==
     IN Runs(world, m) /\ d.log = {} /\ MayShow(d.log # {}, d.hasHadLeader) =>
          IsMajority(d.met \cup {m}, Voters(world, m)) \/ world.history[d.h].added # {}
 
-\* A store in which no client has written stops no member with data, and does not serve beside one that it lists.
+\* A store in which no client has written stops no member with data.  Unless the operator has forced it, it does not
+\* serve beside one that it lists.
 EmptyStoreGivesWay ==
   /\ "EmptyStoreGivesWay" \notin world.broken
   /\ IsSettled => \A m \in Member :
-       /\ Serves(world, m) /\ world.history[world.disk[m].h].log = {} =>
-            \A n \in Voters(world, m) \cup (IF IsLone(world, m) THEN ListOf(world, m) ELSE {}) : ~IsUpWithData(world, n)
+       /\ Serves(world, m) /\ world.history[world.disk[m].h].log = {} /\ ~world.disk[m].isOrdered =>
+            \A n \in Peers(world, m) \cup (IF IsLone(world, m) THEN ListOf(world, m) ELSE {}) : ~IsUpWithData(world, n)
        /\ /\ IsLone(world, m) /\ IsUpWithData(world, m) /\ world.disk[m].note # "rival" /\ ~IsDue(world, m)
           /\ \A n \in Member \ {m} : world.mode[n] \in {"runs", "waits"} /\ world.disk[n].log = {} /\ ~IsJoined(world, n)
           => Serves(world, m)
@@ -566,11 +580,13 @@ EmptyStoreGivesWay ==
 \* No member begins a cluster while a member of its list has data and runs, whatever that one waits for.
 WaitingIsNotOff == "WaitingIsNotOff" \notin world.broken
 
-\* Once a client has written under an order, that store serves through restarts, and its former members do not.
+\* Once a client has written under an order, that store serves through restarts, and its former members do not.  Only a
+\* second order that is in use stops it.
 ConfirmedOrderServes ==
-  IsSettled => \A m \in Member :
-    IsLone(world, m) /\ IsConfirmed(world, m) /\ ~IsDue(world, m) =>
-      Serves(world, m) /\ \A n \in Member \ {m} : m \in world.disk[n].met => ~Serves(world, n)
+  /\ "ConfirmedOrderServes" \notin world.broken
+  /\ IsSettled => \A m \in Member :
+       IsLone(world, m) /\ IsConfirmed(world, m) /\ ~IsDue(world, m) /\ world.disk[m].note # "rival" =>
+         Serves(world, m) /\ \A n \in Member \ {m} : m \in world.disk[n].met => ~Serves(world, n)
 
 RECURSIVE Settle(_, _)
 Settle(w, stepCount) ==

@@ -52,7 +52,8 @@ LoneUnwritten == << <<"FLAGS_LIST_OTHERS", "SET_ASIDE">>, <<"EXPECTED", "SET_ASI
 \* A member stores that it has to STOP.  After WAIT it serves again when the other cluster is gone.
 LoneWritten == << <<"OWN_CLUSTER_CALLS", "STOP">>, <<"OUTVOTED", "STOP">>, <<"OTHER_LONE_STORE", "STOP">> >> \o Serve
 Unconfirmed == <<Wait("TWIN_POSSIBLE"), Wait("OUTVOTED"), <<"OTHER_LONE_STORE", "STOP">> >> \o Serve
-Confirmed == <<Wait("OUTGROWN"), AskAll, <<"OTHER_STORE_RUNS", "WARN">>, Otherwise("SERVE")>>
+Confirmed == <<Wait("OUTGROWN"), <<"RIVAL_ORDER", "STOP">>, AskAll, <<"FORMER_MEMBER_CALLS", "WARN">>,
+               Otherwise("SERVE")>>
 
 Forcing ==
   << AskAll, <<"COMPLETES_MAJORITY", "SERVE">>, <<"PEER_IS_NEWER", "EXIT">>, <<"BACKUP_IS_NEWER", "EXIT">>,

@@ -1,5 +1,6 @@
 package dev.binnacle.node;
 
+import dev.binnacle.replication.peer.WaitingMemberHandler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.node.fake.FakeEnvironment;
@@ -101,7 +102,7 @@ class MemberHealingTest {
     }
 
     @Test
-    void a_forced_member_yields_to_its_former_majority_remembers_that_and_serves_when_it_is_gone() throws Exception {
+    void a_forced_member_waits_beside_its_former_majority_answers_its_peers_and_serves_when_it_is_gone() {
         FakeEnvironment forced = new FakeEnvironment(MemberFlags.initialCluster(1, 2, 3), "force-new-cluster=true");
         StartedMember member = StartedMember.among(1, 2, 3).restartIn(forced);
         forced.peerClient.takeRequests().forEach(SentRequest::lose);
@@ -115,8 +116,7 @@ class MemberHealingTest {
         member.clock.settle();
 
         assertThat(forced.waitingPorts.getLast().hindrance.get()).contains("runs with a majority");
-        assertThat(new String(member.files.file(Part.RECORD).read().orElseThrow(), StandardCharsets.UTF_8))
-                .contains("doubted yes");
+        assertThat(forced.peerHandler).isInstanceOf(WaitingMemberHandler.class);
         for (int round = 0; round < 4; round++) {
             forced.peerClient.takeRequests().forEach(SentRequest::lose);
             member.clock.advanceMs(250);

@@ -52,7 +52,7 @@ public enum Observation {
     DATA_ELSEWHERE,
     /** A cluster with its own id knows this lone member with another data dir. */
     OWN_CLUSTER_CALLS,
-    /** Another cluster lists this lone member, and runs with a majority. */
+    /** Another cluster lists this lone member, has run with a majority, and is not known to have stopped since. */
     OUTVOTED,
     /** A member of its list has data in a cluster of one. */
     OTHER_LONE_STORE,
@@ -60,8 +60,10 @@ public enum Observation {
     TWIN_POSSIBLE,
     /** A cluster that has grown from these very files runs with a majority, so its volume has gone back. */
     OUTGROWN,
-    /** A member of another store calls this lone member, or answers at a URL of its list. */
-    OTHER_STORE_RUNS,
+    /** A store of its list is in use under another order, and is not its former cluster. */
+    RIVAL_ORDER,
+    /** A member of another store with data calls this lone member. */
+    FORMER_MEMBER_CALLS,
     /** One of its peers has continued without it by an order, and a client has written there since. */
     REPLACED,
 

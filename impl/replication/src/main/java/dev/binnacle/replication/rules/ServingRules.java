@@ -108,7 +108,7 @@ public final class ServingRules {
     private static final List<Rule> ORDER_UNCONFIRMED = List.of(
             // Each twin would take writes as a store of its own.
             new Rule(Observation.TWIN_POSSIBLE, WAIT),
-            // The former cluster still takes writes, and waiting costs this member none.
+            // The former cluster still takes writes. A restart of one of its members must not end the wait.
             new Rule(Observation.OUTVOTED, WAIT),
             // If two such members only waited, each would start again as soon as the other waits.
             new Rule(Observation.OTHER_LONE_STORE, STOP),
@@ -118,9 +118,11 @@ public final class ServingRules {
     private static final List<Rule> ORDER_CONFIRMED = List.of(
             // That cluster is of the same order, and has the later writes.
             new Rule(Observation.OUTGROWN, WAIT),
+            // An order holds against what it has replaced. Only the operator can choose between two orders.
+            new Rule(Observation.RIVAL_ORDER, STOP),
             ASK_ALL,
             // The former members stop by themselves, and their files may have writes that the operator needs.
-            new Rule(Observation.OTHER_STORE_RUNS, WARN),
+            new Rule(Observation.FORMER_MEMBER_CALLS, WARN),
             OR_SERVE);
 
     /** A store without writes has nothing to lose, however many members it has. */

@@ -43,7 +43,7 @@ final class Answers {
     }
 
     /** Beside data of clients, a store without any counts for nothing, however many members it has. */
-    private boolean counts(Answer cluster) {
+    boolean counts(Answer cluster) {
         boolean isBesideData = situation.isLone()
                 ? situation.state() != MemberState.LONE_UNWRITTEN
                 : situation.hasNoEntries() && withData.stream().anyMatch(each -> each.hasData() && each.hasOwnToken());
@@ -56,10 +56,19 @@ final class Answers {
 
     /** Whether those that answer for the same cluster, with this member if it counts, are a majority of its voters. */
     boolean hasMajority(Answer cluster, boolean countsThis) {
+        return hasMajority(cluster, countsThis, present);
+    }
+
+    /** The same with the members that have fallen silent. */
+    boolean hadMajority(Answer cluster) {
+        return hasMajority(cluster, false, remembered);
+    }
+
+    private static boolean hasMajority(Answer cluster, boolean countsThis, List<Answer> heard) {
         Set<Long> silent = new HashSet<>();
         cluster.members.stream().filter(member -> !member.isLearner()).forEach(member -> silent.add(member.memberId()));
         int voterCount = silent.size();
-        present.stream().filter(cluster::isSameCluster).forEach(each -> silent.remove(each.sender.memberId()));
+        heard.stream().filter(cluster::isSameCluster).forEach(each -> silent.remove(each.sender.memberId()));
         silent.removeIf(id -> countsThis && id == cluster.identity().memberId());
         return 2 * silent.size() < voterCount;
     }

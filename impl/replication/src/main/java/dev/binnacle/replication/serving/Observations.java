@@ -46,11 +46,12 @@ final class Observations {
             case EXPECTED -> answers.anyCluster(store::expectsThis);
             case DATA_ELSEWHERE -> Evidence.first(answers.withData, "", store::shouldShareStore);
             case OWN_CLUSTER_CALLS -> answers.anyCluster(store::isOwnFormerCluster);
-            case OUTVOTED -> answers.anyCluster(store::outvotes);
+            case OUTVOTED -> store.outvotingCluster();
             case OTHER_LONE_STORE -> answers.anyCluster(store::isOtherLoneStore);
             case TWIN_POSSIBLE -> store.possibleTwin();
             case OUTGROWN -> answers.anyCluster(store::hasOutgrown);
-            case OTHER_STORE_RUNS -> store.otherStore();
+            case RIVAL_ORDER -> answers.anyCluster(store::isRivalOrder);
+            case FORMER_MEMBER_CALLS -> store.formerCaller();
             case REPLACED -> Evidence.first(answers.remembered, "", store::hasReplaced);
             case COMPLETES_MAJORITY -> answers.anyCluster(recovery::completesMajority);
             case PEER_IS_NEWER -> answers.anyCluster(recovery::isNewerPeer);

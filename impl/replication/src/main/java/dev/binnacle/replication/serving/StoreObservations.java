@@ -11,7 +11,7 @@ import dev.binnacle.statemachine.members.ClusterMember;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 
 /** What a member that could serve observes: whether another store has a claim to it. */
 final class StoreObservations {
@@ -39,9 +39,10 @@ final class StoreObservations {
         return cluster.expectsThis() || (cluster.isInFlags() && cluster.listsPresentUrls());
     }
 
+    /** A machine that was only added brings no data into the cluster. */
     boolean shouldShareStore(Answer other) {
         boolean isPeer =
-                !other.isOwn() && other.hasOwnToken() && peerAt(other.url).isPresent();
+                !other.isOwn() && other.hasOwnToken() && peerAt(other.url).filter(peer -> !peer.isNewlyAdded()).isPresent();
         return other.hasData() && (situation.isLone() ? other.isInFlags() : isPeer);
     }
 
@@ -94,16 +95,28 @@ final class StoreObservations {
         return cluster.hasOwnId() && isFormer(cluster) && !wasRemoved(cluster);
     }
 
-    boolean outvotes(Answer cluster) {
+    /** A member that has seen that majority waits while any of its members answers, or may only be slow or cut off. */
+    Optional<Evidence> outvotingCluster() {
+        List<Answer> heard = answers.round.hasTimedOut ? answers.remembered : answers.clusters;
+        return Evidence.first(heard, "", each -> each.self != null && answers.counts(each) && outvotes(each));
+    }
+
+    private boolean outvotes(Answer cluster) {
         boolean isListed = cluster.isInFlags() && !(position().wasLeader() && cluster.hasGrownFrom(position()));
-        return answers.hasMajority(cluster, false)
-                && cluster.listsPresentUrls()
+        return cluster.listsPresentUrls()
+                && answers.hadMajority(cluster)
                 && (isListed || isFormer(cluster))
                 && !wasRemoved(cluster);
     }
 
     boolean hasOutgrown(Answer cluster) {
         return outvotes(cluster) && cluster.hasGrownFrom(position());
+    }
+
+    /** A cluster that has met this member with other files is older than the order that has made the present ones. */
+    boolean isRivalOrder(Answer cluster) {
+        boolean isLater = outvotes(cluster) && !cluster.knowsThis() && !cluster.hasGrownFrom(position());
+        return cluster.hasConfirmedOrder() && cluster.hasOwnToken() && (isLater || isOtherLoneStore(cluster));
     }
 
     /**
@@ -123,13 +136,12 @@ final class StoreObservations {
     }
 
     /** A former member may have stopped before it is asked, so its call counts unless its answer has no data. */
-    Optional<Evidence> otherStore() {
-        Round round = answers.round;
-        Stream<URI> silent = round.callers.stream().filter(url -> !round.latest.containsKey(url));
-        Stream<URI> withData = answers.withData.stream()
-                .filter(each -> !each.hasGrownFrom(position()))
-                .map(each -> each.url);
-        return Stream.concat(withData, silent).findFirst().map(Evidence::of);
+    Optional<Evidence> formerCaller() {
+        Predicate<Answer> isFormer = answer -> answer.mayHaveData() && !answer.hasGrownFrom(position());
+        return answers.round.callers.stream()
+                .filter(url -> Optional.ofNullable(answers.round.latest.get(url)).map(isFormer::test).orElse(true))
+                .findFirst()
+                .map(Evidence::of);
     }
 
     // ---- for a member with peers and data

@@ -189,9 +189,26 @@ class LoneMemberTest {
         assertThat(action()).isEqualTo(Action.SERVE);
 
         answerAsFormerCluster(2, 3);
+        assertThat(action()).as("as a copy, which nobody calls").isEqualTo(Action.SERVE);
+
+        answers.callers.add(Members.peerUrl(2));
 
         assertThat(action()).isEqualTo(Action.WARN);
         assertThat(answers.decide(member()).explanation()).contains("may have writes that this store lacks");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, true, STOP", "2, false, SERVE", "123, true, STOP", "123, false, SERVE"})
+    void a_confirmed_order_stops_only_for_another_one_that_has_never_met_it(String ids, boolean isInUse, Action expected) {
+        record = recordOf(Origin.RESTORED);
+        isOrderConfirmed = true;
+        settings = new Settings().initialCluster(1, 2, 3);
+        List<ClusterMember> members = ids.chars().mapToObj(digit -> digit == '1' ? Members.unstarted(1) : Members.voter(digit - '0')).toList();
+        var position = new LogPosition(8, 7, Lineage.UNKNOWN, 5, 0, true, isInUse);
+        members.stream().map(ClusterMember::memberId).filter(id -> id != 1).forEach(id -> answers.replies.put(
+                Members.peerUrl(id), new ClusterMembers(8, members, 7, new Sender(id, ClusterIds.ofToken("token"), Map.of(), position))));
+
+        assertThat(action()).isEqualTo(expected);
     }
 
     @Test
