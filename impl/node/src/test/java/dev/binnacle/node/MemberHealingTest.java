@@ -1,6 +1,5 @@
 package dev.binnacle.node;
 
-import dev.binnacle.replication.peer.WaitingMemberHandler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.node.fake.FakeEnvironment;
@@ -18,12 +17,11 @@ import dev.binnacle.replication.fake.Scrape;
 import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import dev.binnacle.replication.peer.PeerRpcCodec.NewGeneration;
+import dev.binnacle.replication.peer.WaitingMemberHandler;
 import dev.binnacle.replication.storage.ClusterIds;
-import dev.binnacle.replication.storage.MemberFiles.Part;
 import dev.binnacle.statemachine.members.ClusterMember;
 import dev.binnacle.statemachine.storage.DatabaseDamagedException;
 import dev.binnacle.wal.format.WalIdentity;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

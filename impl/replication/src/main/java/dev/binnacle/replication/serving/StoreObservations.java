@@ -41,8 +41,9 @@ final class StoreObservations {
 
     /** A machine that was only added brings no data into the cluster. */
     boolean shouldShareStore(Answer other) {
-        boolean isPeer =
-                !other.isOwn() && other.hasOwnToken() && peerAt(other.url).filter(peer -> !peer.isNewlyAdded()).isPresent();
+        boolean isPeer = !other.isOwn()
+                && other.hasOwnToken()
+                && peerAt(other.url).filter(peer -> !peer.isNewlyAdded()).isPresent();
         return other.hasData() && (situation.isLone() ? other.isInFlags() : isPeer);
     }
 
@@ -139,7 +140,9 @@ final class StoreObservations {
     Optional<Evidence> formerCaller() {
         Predicate<Answer> isFormer = answer -> answer.mayHaveData() && !answer.hasGrownFrom(position());
         return answers.round.callers.stream()
-                .filter(url -> Optional.ofNullable(answers.round.latest.get(url)).map(isFormer::test).orElse(true))
+                .filter(url -> Optional.ofNullable(answers.round.latest.get(url))
+                        .map(isFormer::test)
+                        .orElse(true))
                 .findFirst()
                 .map(Evidence::of);
     }

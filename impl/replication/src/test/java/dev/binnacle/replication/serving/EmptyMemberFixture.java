@@ -1,8 +1,5 @@
 package dev.binnacle.replication.serving;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
 import dev.binnacle.replication.config.PeerAddresses;
 import dev.binnacle.replication.config.ReplicaConfig;
 import dev.binnacle.replication.config.StartException;
@@ -29,7 +26,6 @@ import dev.binnacle.replication.storage.Findings;
 import dev.binnacle.replication.storage.InitialState;
 import dev.binnacle.replication.storage.Label;
 import dev.binnacle.statemachine.members.ClusterMember;
-import dev.binnacle.wal.format.WalIdentity;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,12 +36,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 
 /** The empty member m1, whose survey a test answers for the other members. */
 abstract class EmptyMemberFixture {
-    static final List<ClusterMember> AFTER_ADDING =
-            List.of(Members.unstarted(1), Members.voter(2), Members.voter(3));
+    static final List<ClusterMember> AFTER_ADDING = List.of(Members.unstarted(1), Members.voter(2), Members.voter(3));
 
     final ManualClock clock = new ManualClock();
     final FakeTransport transport = new FakeTransport(clock);

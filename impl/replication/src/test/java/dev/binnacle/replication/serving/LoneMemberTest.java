@@ -199,14 +199,22 @@ class LoneMemberTest {
 
     @ParameterizedTest
     @CsvSource({"2, true, STOP", "2, false, SERVE", "123, true, STOP", "123, false, SERVE"})
-    void a_confirmed_order_stops_only_for_another_one_that_has_never_met_it(String ids, boolean isInUse, Action expected) {
+    void a_confirmed_order_stops_only_for_another_one_that_has_never_met_it(
+            String ids, boolean isInUse, Action expected) {
         record = recordOf(Origin.RESTORED);
         isOrderConfirmed = true;
         settings = new Settings().initialCluster(1, 2, 3);
-        List<ClusterMember> members = ids.chars().mapToObj(digit -> digit == '1' ? Members.unstarted(1) : Members.voter(digit - '0')).toList();
+        List<ClusterMember> members = ids.chars()
+                .mapToObj(digit -> digit == '1' ? Members.unstarted(1) : Members.voter(digit - '0'))
+                .toList();
         var position = new LogPosition(8, 7, Lineage.UNKNOWN, 5, 0, true, isInUse);
-        members.stream().map(ClusterMember::memberId).filter(id -> id != 1).forEach(id -> answers.replies.put(
-                Members.peerUrl(id), new ClusterMembers(8, members, 7, new Sender(id, ClusterIds.ofToken("token"), Map.of(), position))));
+        members.stream()
+                .map(ClusterMember::memberId)
+                .filter(id -> id != 1)
+                .forEach(id -> answers.replies.put(
+                        Members.peerUrl(id),
+                        new ClusterMembers(
+                                8, members, 7, new Sender(id, ClusterIds.ofToken("token"), Map.of(), position))));
 
         assertThat(action()).isEqualTo(expected);
     }

@@ -1,10 +1,10 @@
 package dev.binnacle.replication.serving;
 
-import java.util.List;
-import java.util.ArrayList;
 import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.ClusterMembers;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
