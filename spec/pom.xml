@@ -26,6 +26,12 @@
       <groupId>dev.binnacle</groupId>
       <artifactId>binnacle-raft</artifactId>
     </dependency>
+    <!-- The proof reads the class files that keep the time of leases. -->
+    <dependency>
+      <groupId>dev.binnacle</groupId>
+      <artifactId>binnacle-store</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>

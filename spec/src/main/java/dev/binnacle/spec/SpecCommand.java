@@ -8,11 +8,12 @@ import dev.binnacle.spec.proof.Proof;
 import dev.binnacle.spec.proof.ProofMutant;
 import dev.binnacle.spec.proof.ProofReport;
 import dev.binnacle.spec.refinement.CodeProof;
+import dev.binnacle.spec.refinement.ProvedCode;
 import dev.binnacle.spec.script.RunSearch;
 import dev.binnacle.spec.script.ScriptRun;
+import dev.binnacle.spec.smt.Export;
 import dev.binnacle.spec.trace.TraceMerger;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,8 +60,8 @@ public final class SpecCommand extends Subcommand {
                 fallbackValue = "",
                 paramLabel = "<name>",
                 description = {
-                    "Prove that the models are safe, and that the code of the Raft core follows its model.",
-                    "With 'models', 'code', or a part such as VoteRequest: only that.",
+                    "Prove that the models are safe, and that the Raft core and the gates follow their models.",
+                    "With 'models', 'code', 'gates', or a part such as VoteRequest: only that.",
                     "With the name of a mutant: show why the proof fails with this mistake."
                 })
         private @Nullable String proof;
@@ -100,7 +101,7 @@ public final class SpecCommand extends Subcommand {
     @Option(
             names = "--smt",
             paramLabel = "<dir>",
-            description = "With --prove: write the questions about the code as SMT-LIB. Each answer must be unsat.")
+            description = "With --prove: write every goal with its name as SMT-LIB. Each answer must be unsat.")
     private @Nullable Path scriptDirectory;
 
     @Option(names = "--page", paramLabel = "<file>", description = "Write the page of the run to this file.")
@@ -203,21 +204,26 @@ public final class SpecCommand extends Subcommand {
         if (voterCountMax < 1 || learnerCountMax < 1) {
             throw usageError("--voters and --learners must be at least 1");
         }
-        var code = CodeProof.ofClassPath(new CodeProof.Bounds(voterCountMax, learnerCountMax));
+        List<ProvedCode> proved = name.equals("gates") ? ProvedCode.gates() : List.of(ProvedCode.values());
+        var code = CodeProof.ofClassPath(proved, new CodeProof.Bounds(voterCountMax, learnerCountMax));
         code.reportProgressTo(out()::println);
+        var export = new Export(scriptDirectory);
         boolean isProved;
         if (code.partNames().contains(name)) {
-            isProved = print(code.prove(List.of(name), this::writeScript));
-        } else if (name.isEmpty() || name.equals("models") || name.equals("code")) {
-            isProved = name.equals("code") || proveModels();
-            isProved &= name.equals("models") || print(code.proveAll(this::writeScript));
+            isProved = print(code.prove(List.of(name), export), export);
+        } else if (name.equals("code") || name.equals("gates")) {
+            isProved = print(code.proveAll(export), export);
+        } else if (name.isEmpty() || name.equals("models")) {
+            isProved = proveModels(export);
+            isProved &= name.equals("models") || print(code.proveAll(export), export);
         } else {
             return explain(name);
         }
         return isProved ? ExitCodes.SUCCESS : ExitCodes.FAILURE;
     }
 
-    private boolean print(CodeProof.Report report) {
+    private boolean print(CodeProof.Report report, Export export) {
+        export.writeOtherFailures("code", report.failuresWithoutGoal());
         report.failures().forEach(failure -> out().println(SourceLines.addTo(failure)));
         if (!report.assumed().isEmpty()) {
             searchForRun(report.assumed());
@@ -246,20 +252,10 @@ public final class SpecCommand extends Subcommand {
         }
     }
 
-    private void writeScript(String part, String script) {
-        if (scriptDirectory != null) {
-            try {
-                Files.writeString(Files.createDirectories(scriptDirectory).resolve(part + ".smt2"), script);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-    }
-
-    private boolean proveModels() {
+    private boolean proveModels(Export export) {
         boolean isProved = true;
         for (Proof proof : Proof.all()) {
-            ProofReport report = proof.prove();
+            ProofReport report = proof.prove(export);
             report.failures().forEach(out()::println);
             if (report.isProved()) {
                 for (Conjunct property : proof.model().safety()) {

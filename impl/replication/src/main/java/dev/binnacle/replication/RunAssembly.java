@@ -60,9 +60,10 @@ final class RunAssembly<R> {
         int pendingCountMax = 2 * limits.queuedCountMax();
 
         Timers timers = new Timers(clock, workers.apply(Scheduler.TIMERS)::schedule);
-        // Sequence numbers start above those of the time before a restart:
-        // a member handles less than 2^20 proposals per ms.
-        this.pendingProposals = new PendingProposals<>(identity.memberId(), clock.wallTimeMs() << 20, pendingCountMax);
+        // One random number sets this start apart from all others: the ids of reads and of proposals come from it.
+        long seed = environment.random().nextLong();
+        long firstSequence = seed >>> 2; // far from an overflow
+        this.pendingProposals = new PendingProposals<>(identity.memberId(), firstSequence, pendingCountMax);
         WalAgent wal = walAgentOf(storage, config, limits, new WalMetrics(registry, clock));
         ApplyAgent<R> applier = new ApplyAgent<>(
                 storage.backend(),
@@ -72,7 +73,7 @@ final class RunAssembly<R> {
                 new SlowApplyMonitor(registry, config.timing().slowApplyMs()),
                 timers);
         ContractException.requireMembersAtStart(storage.recovered().snapshot(), applier.applied());
-        RaftConfig raftConfig = raftConfig(config, environment, storage);
+        RaftConfig raftConfig = raftConfig(config, environment, storage, seed);
         Consensus raft = environment.coreFactory().startCore(raftConfig, storage.recovered(), applier.appliedIndex());
         LineageGuard lineage = guardOf(environment, storage, raftConfig, raft);
         this.core = lineage.observing(raft);
@@ -134,8 +135,7 @@ final class RunAssembly<R> {
     }
 
     private static RaftConfig raftConfig(
-            ReplicaConfig config, ReplicaEnvironment<?> environment, MemberStorage<?> storage) {
-        long seed = environment.random().nextLong();
+            ReplicaConfig config, ReplicaEnvironment<?> environment, MemberStorage<?> storage, long seed) {
         return new RaftConfig(
                 storage.serverId(),
                 seed,

@@ -82,7 +82,10 @@ public abstract class ScriptedReplica<R> {
         this.transport = process.peerPort;
         this.log = log;
         FakeCore scripted = core;
-        process.coreFactory = (config, recovered, appliedIndex) -> scripted;
+        process.coreFactory = (config, recovered, appliedIndex) -> {
+            scripted.seed = config.seed();
+            return scripted;
+        };
         DataDirRecord record = DataDirRecord.create(process.random(), generation, Origin.EMPTY, List.of());
         RecoveredLog recovered = log.recovered();
         this.parts = new RunAssembly<>(

@@ -84,7 +84,7 @@ public final class Method {
         return node.name.equals("<init>");
     }
 
-    boolean isPrivate() {
+    public boolean isPrivate() {
         return (node.access & Opcodes.ACC_PRIVATE) != 0;
     }
 

@@ -2,6 +2,7 @@ package dev.binnacle.spec.proof;
 
 import dev.binnacle.spec.logic.ProofModel;
 import dev.binnacle.spec.logic.SExpression;
+import dev.binnacle.spec.smt.Export;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -38,13 +39,13 @@ public final class Proof {
     }
 
     /** Proves every check, and plays the runs that show that the model allows what it should. */
-    public ProofReport prove() {
+    public ProofReport prove(Export export) {
         var _ = model(); // so that a mistake in this file is not taken for one in the runs
-        return prove(read(".proof"));
+        return prove(read(".proof"), export);
     }
 
-    /** As {@link #prove()}, with another text of the model. */
-    ProofReport prove(String text) {
+    /** As {@link #prove(Export)}, with another text of the model. */
+    ProofReport prove(String text, Export export) {
         List<SExpression> declarations = new ArrayList<>(SExpression.readAll(text));
         ProofModel model;
         try {
@@ -54,7 +55,9 @@ public final class Proof {
             throw new IllegalArgumentException(name + "-runs.proof, " + e.getMessage(), e);
         }
         List<String> runProblems = VacuityCheck.problemsOf(model);
-        ProofReport report = Prover.prove(model, knownPremises());
+        ProofReport report =
+                Prover.prove(model, knownPremises(), (step, script) -> export.write(name + "-" + step, script));
+        export.writeOtherFailures(name, runProblems);
         return new ProofReport(report.checks(), report.trivialCount(), runProblems, report.durationMs());
     }
 

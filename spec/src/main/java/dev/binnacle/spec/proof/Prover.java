@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.function.BiConsumer;
 
 /** Proves that a model is safe, one step at a time, in parallel. */
 final class Prover {
@@ -19,6 +20,11 @@ final class Prover {
      * Proves that the invariant holds at first, that every action keeps it, and that it implies the safety properties.
      */
     static ProofReport prove(ProofModel model, KnownPremises known) {
+        return prove(model, known, (step, script) -> {});
+    }
+
+    /** {@code scripts} gets the questions of each step. */
+    static ProofReport prove(ProofModel model, KnownPremises known, BiConsumer<String, String> scripts) {
         List<String> steps = new ArrayList<>(List.of(StepProver.INITIAL_STATE, StepProver.SAFETY));
         steps.addAll(model.actions().keySet());
         // The actions with lemmas take longest, so they come first.
@@ -26,10 +32,15 @@ final class Prover {
             Action action = model.actions().get(step);
             return action == null ? 0 : -action.lemmas().size();
         }));
-        return prove(model, steps, known);
+        return prove(model, steps, known, scripts);
     }
 
     static ProofReport prove(ProofModel model, List<String> steps, KnownPremises known) {
+        return prove(model, steps, known, (step, script) -> {});
+    }
+
+    private static ProofReport prove(
+            ProofModel model, List<String> steps, KnownPremises known, BiConsumer<String, String> scripts) {
         long startNs = System.nanoTime();
         ExecutorService executor =
                 Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
@@ -38,6 +49,7 @@ final class Prover {
             steps.forEach(step -> tasks.add(() -> {
                 try (StepProver prover = new StepProver(model, step, known, finder)) {
                     prover.prove();
+                    scripts.accept(step, prover.script());
                     return prover;
                 }
             }));

@@ -12,6 +12,7 @@ import dev.binnacle.spec.logic.Effect;
 import dev.binnacle.spec.logic.Formula;
 import dev.binnacle.spec.logic.ProofModel;
 import dev.binnacle.spec.logic.Term.Variable;
+import dev.binnacle.spec.smt.Export;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -48,6 +49,8 @@ final class StepProver implements AutoCloseable {
     private final List<ProofCheck> checks = new ArrayList<>();
     private final Map<String, BoolExpr> premises = new LinkedHashMap<>();
     private final Set<Variable> constants = new LinkedHashSet<>();
+    private final Map<String, String> premiseTexts = new LinkedHashMap<>();
+    private final StringBuilder script = new StringBuilder();
     private int trivialCount;
 
     /**
@@ -69,6 +72,11 @@ final class StepProver implements AutoCloseable {
 
     int trivialCount() {
         return trivialCount;
+    }
+
+    /** The question of each check as SMT-LIB: with the premises that sufficed, or with all if it failed. */
+    String script() {
+        return script.toString();
     }
 
     void prove() {
@@ -117,6 +125,7 @@ final class StepProver implements AutoCloseable {
 
     private void addPremise(String name, String formula) {
         premises.put(name, parse(formula));
+        premiseTexts.put(name, formula);
     }
 
     private BoolExpr parse(String formula) {
@@ -140,13 +149,32 @@ final class StepProver implements AutoCloseable {
         }
         constants.addAll(violating.values());
         Formula after = Effect.after(conjunct.formula(), changed).replace(violating);
-        BoolExpr negation = parse(writer.write(new Formula.Not(after)));
+        String negationText = writer.write(new Formula.Not(after));
+        BoolExpr negation = parse(negationText);
         Set<String> knownPremises = known.of(step + "/" + conjunct.name());
         boolean isKnown = !knownPremises.isEmpty()
                 && premises.keySet().containsAll(knownPremises)
                 && solver(knownPremises, negation, WORK_WITH_KNOWN_PREMISES_MAX).check() == Status.UNSATISFIABLE;
-        checks.add(
-                isKnown ? ProofCheck.proved(step, conjunct.name(), knownPremises, true) : search(conjunct, negation));
+        ProofCheck check =
+                isKnown ? ProofCheck.proved(step, conjunct.name(), knownPremises, true) : search(conjunct, negation);
+        checks.add(check);
+        boolean isProved = check.outcome() == ProofCheck.Outcome.PROVED;
+        addToScript(conjunct, isProved ? check.premises() : premisesFor(conjunct), negationText);
+    }
+
+    private void addToScript(Conjunct conjunct, Set<String> used, String negation) {
+        script.append("(set-logic UF)\n").append(Export.titleOf(step + "/" + conjunct.name()));
+        script.append(writer.declarations(constants)).append('\n');
+        premiseTexts.forEach((name, formula) -> {
+            if (used.contains(name)) {
+                script.append("(assert ")
+                        .append(formula)
+                        .append(") ; ")
+                        .append(name)
+                        .append('\n');
+            }
+        });
+        script.append("(assert ").append(negation).append(")\n(check-sat)\n(reset)\n");
     }
 
     private ProofCheck search(Conjunct conjunct, BoolExpr negation) {

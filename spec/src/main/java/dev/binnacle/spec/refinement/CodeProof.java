@@ -4,6 +4,7 @@ import dev.binnacle.spec.bytecode.Program;
 import dev.binnacle.spec.bytecode.UnknownCodeException;
 import dev.binnacle.spec.logic.ProofModel;
 import dev.binnacle.spec.logic.SExpression;
+import dev.binnacle.spec.smt.Export;
 import dev.binnacle.spec.smt.Solver;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,10 +24,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Proves that every step of the Raft core's bytecode is a sequence of actions of {@code raft.proof}, and does what the
- * lemmas of {@code progress.proof} demand.
+ * lemmas of {@code progress.proof} demand. It also proves the rest of {@link ProvedCode} against the other models.
  */
 public final class CodeProof {
     static final String END = "the end";
@@ -56,16 +58,25 @@ public final class CodeProof {
             return failures.isEmpty() && goalCount > 0;
         }
 
+        /** The failures that no question to the solver shows, such as code that could not be executed. */
+        public List<String> failuresWithoutGoal() {
+            return failures.stream()
+                    .filter(each -> each.startsWith(UNKNOWN_CODE) || each.startsWith("VACUOUS"))
+                    .toList();
+        }
+
         public String summary() {
             return (isProved() ? "PROVED: " : "FAILED: ") + goalCount + " goals in " + partCount + " parts, "
                     + failures.size() + " failed, " + reached.size() + " actions reached";
         }
     }
 
-    private final Specification specification;
-    private final Hooks hooks;
+    /** How one part is executed. */
+    private record Plan(Specification specification, Hooks hooks, Consumer<Part> execution) {}
+
+    private final Map<Specification, Hooks> hooks = new LinkedHashMap<>();
     private final Bounds bounds;
-    private final Map<String, Consumer<Part>> plans = new LinkedHashMap<>();
+    private final Map<String, Plan> plans = new LinkedHashMap<>();
     private final Map<String, Part> parts = new HashMap<>();
     private Consumer<String> progress = line -> {};
 
@@ -75,25 +86,29 @@ public final class CodeProof {
     }
 
     CodeProof(UnaryOperator<String> texts, Function<String, byte[]> classFiles, Bounds bounds) {
-        Program program = new Program("dev/binnacle/raft/", classFiles);
-        this.specification = new Specification(texts, ProofModel.load("raft"), program);
-        this.hooks = new Hooks(specification);
-        this.bounds = bounds;
-        plan("contract", Part::method); // first, because the longest part is among them
-        for (String input : program.classesOf(specification.classNamed("Input"))) {
-            if (program.field(input, "message").isEmpty()) {
-                plans.put(Program.simpleName(input), part -> part.step(input, Optional.empty()));
-            } else {
-                program.classesOf(specification.classNamed("Message"))
-                        .forEach(message ->
-                                plans.put(Program.simpleName(message), part -> part.step(input, Optional.of(message))));
-            }
-        }
+        this(List.of(ProvedCode.values()), texts, classFiles, bounds);
+    }
 
-        plan("start", Part::method);
-        plan("claim", Part::claim);
-        plan("relay", Part::relay);
-        plan("boundary", Part::boundary);
+    CodeProof(
+            List<ProvedCode> proved, UnaryOperator<String> texts, Function<String, byte[]> classFiles, Bounds bounds) {
+        this.bounds = bounds;
+        for (ProvedCode code : proved) {
+            var specification = new Specification(code, texts, classFiles);
+            hooks.put(specification, new Hooks(specification));
+            plan(specification);
+        }
+    }
+
+    private void plan(Specification specification) {
+        plan(specification, "contract", Part::method); // first, because the longest part is among them
+        if (!specification.all("every-step").isEmpty()) {
+            planSteps(specification);
+        }
+        plan(specification, "start", Part::method);
+        plan(specification, "call", Part::method);
+        plan(specification, "claim", Part::claim);
+        plan(specification, "relay", Part::relay);
+        plan(specification, "boundary", Part::boundary);
         for (SExpression lemma : specification.all("lemma")) {
             for (SExpression name : Specification.clause(lemma, "in")) {
                 if (!plans.containsKey(name.word())) {
@@ -103,15 +118,46 @@ public final class CodeProof {
         }
     }
 
-    private void plan(String kind, BiConsumer<Part, SExpression> execution) {
-        specification
-                .all(kind)
-                .forEach(each -> plans.put(each.rest().get(0).word(), part -> execution.accept(part, each)));
+    private void planSteps(Specification specification) {
+        Program program = specification.program();
+        for (String input : program.classesOf(specification.classNamed("Input"))) {
+            if (program.field(input, "message").isEmpty()) {
+                add(specification, Program.simpleName(input), part -> part.step(input, Optional.empty()));
+            } else {
+                program.classesOf(specification.classNamed("Message"))
+                        .forEach(message -> add(
+                                specification,
+                                Program.simpleName(message),
+                                part -> part.step(input, Optional.of(message))));
+            }
+        }
+    }
+
+    private void plan(Specification specification, String kind, BiConsumer<Part, SExpression> execution) {
+        for (SExpression each : specification.all(kind)) {
+            add(specification, each.rest().get(0).word(), part -> execution.accept(part, each));
+        }
+    }
+
+    private void add(Specification specification, String name, Consumer<Part> execution) {
+        Plan plan = new Plan(specification, Objects.requireNonNull(hooks.get(specification)), execution);
+        if (plans.put(name, plan) != null) {
+            throw new IllegalArgumentException("the proof has two parts with the name " + name);
+        }
+    }
+
+    private Plan planOf(String name) {
+        return Objects.requireNonNull(plans.get(name), name);
     }
 
     /** The proof of the classes that this JVM would run. */
     public static CodeProof ofClassPath(Bounds bounds) {
         return new CodeProof(Program::fromClassPath, bounds);
+    }
+
+    /** The same for only some of the code. */
+    public static CodeProof ofClassPath(List<ProvedCode> proved, Bounds bounds) {
+        return new CodeProof(proved, ProofModel::read, Program::fromClassPath, bounds);
     }
 
     /** From now on, {@code lines} gets one line for each part that ends. Several threads may call it. */
@@ -127,8 +173,9 @@ public final class CodeProof {
     private synchronized Part part(String name, Part.Pass pass) {
         Part part = parts.get(name + " " + pass);
         if (part == null) {
-            part = new Part(specification, hooks, bounds, pass, method -> part(method, pass));
-            Objects.requireNonNull(plans.get(name), name).accept(part);
+            Plan plan = planOf(name);
+            part = new Part(plan.specification(), plan.hooks(), bounds, pass, method -> part(method, pass));
+            plan.execution().accept(part);
             parts.put(name + " " + pass, part);
         }
         return part;
@@ -139,20 +186,31 @@ public final class CodeProof {
         plans.keySet().forEach(name -> part(name, Part.Pass.INVARIANT));
     }
 
-    /** Proves all parts, and that each action is reached. {@code scripts} gets the SMT-LIB of each part by its name. */
-    public Report proveAll(BiConsumer<String, String> scripts) {
-        Report report = prove(partNames(), scripts);
-        if (report.failures().stream().noneMatch(each -> each.startsWith(UNKNOWN_CODE))
-                && !hooks.unused().isEmpty()) {
-            return outdated(report.partCount(), hooks.unused());
+    /** Proves all parts, and that each action is reached. */
+    public Report proveAll(Export export) {
+        Report report = prove(partNames(), export);
+        List<String> unused =
+                hooks.values().stream().flatMap(each -> each.unused().stream()).toList();
+        if (report.failures().stream().noneMatch(each -> each.startsWith(UNKNOWN_CODE)) && !unused.isEmpty()) {
+            return outdated(report.partCount(), unused);
         }
         List<String> failures = new ArrayList<>(report.failures());
-        for (String action : specification.model().actions().keySet()) {
-            if (report.isProved() && !report.reached().contains(action) && !ACTIONS_WITHOUT_CODE.contains(action)) {
-                failures.add("VACUOUS: no step takes the action " + action);
-            }
+        if (report.isProved()) {
+            hooks.keySet().stream()
+                    .flatMap(CodeProof::actionsToReach)
+                    .filter(action -> !report.reached().contains(action))
+                    .forEach(action -> failures.add("VACUOUS: no step takes the action " + action));
         }
         return new Report(report.partCount(), report.goalCount(), failures, report.reached(), report.assumed());
+    }
+
+    /** The core takes all actions of its model. Other code names those that it takes. */
+    private static Stream<String> actionsToReach(Specification specification) {
+        ProofModel model = specification.model();
+        Stream<String> actions = specification.all("actions").isEmpty()
+                ? model.actions().keySet().stream().filter(action -> !ACTIONS_WITHOUT_CODE.contains(action))
+                : specification.partsOf("actions").stream().map(SExpression::word);
+        return actions.map(specification::actionNamed);
     }
 
     private static Report outdated(int partCount, List<String> reasons) {
@@ -165,8 +223,12 @@ public final class CodeProof {
     }
 
     /** Proves some parts. Each may assume the contracts that other parts prove. */
-    public Report prove(List<String> names, BiConsumer<String, String> scripts) {
-        List<String> misplaced = hooks.misplaced();
+    public Report prove(List<String> names, Export export) {
+        List<String> misplaced = names.stream()
+                .map(name -> planOf(name).hooks())
+                .distinct()
+                .flatMap(each -> each.misplaced().stream())
+                .toList();
         if (!misplaced.isEmpty()) {
             return outdated(names.size(), misplaced);
         }
@@ -178,7 +240,7 @@ public final class CodeProof {
             List<CompletableFuture<Report>> results = names.stream()
                     .map(name -> CompletableFuture.supplyAsync(
                             () -> {
-                                Report report = provePart(name, reached, scripts);
+                                Report report = provePart(name, reached, export);
                                 progress.accept("[" + endedCount.incrementAndGet() + "/" + names.size() + "] " + name
                                         + ": "
                                         + (report.failures().isEmpty() ? report.goalCount() + " goals hold" : "fails"));
@@ -203,7 +265,8 @@ public final class CodeProof {
 
     /** The names of the lemmas in {@code progress.proof}. */
     public List<String> lemmaNames() {
-        return specification.all("lemma").stream()
+        return hooks.keySet().stream()
+                .flatMap(specification -> specification.all("lemma").stream())
                 .map(lemma -> lemma.rest().get(0).word())
                 .toList();
     }
@@ -214,38 +277,41 @@ public final class CodeProof {
      */
     public Optional<String> failureOf(String name, String goal) {
         try (Solver solver = new Solver(script -> {})) {
-            Part part = part(name, specification.has("lemma", goal) ? Part.Pass.LEMMAS : Part.Pass.INVARIANT);
+            Part part = part(
+                    name, planOf(name).specification().has("lemma", goal) ? Part.Pass.LEMMAS : Part.Pass.INVARIANT);
             return new PartCheck(name, part, solver, Set.of()).failureOf(goal);
         } catch (UnknownCodeException e) {
             return Optional.of(UNKNOWN_CODE + " in " + name + ": " + e.getMessage());
         }
     }
 
-    private Report provePart(String name, Set<String> reached, BiConsumer<String, String> scripts) {
+    private Report provePart(String name, Set<String> reached, Export export) {
         try {
-            Report first = provePass(name, Part.Pass.INVARIANT, reached, script -> scripts.accept(name, script));
-            if (!first.failures().isEmpty()) {
+            Report first = provePass(name, Part.Pass.INVARIANT, reached, export);
+            if (planOf(name).specification().all("lemma").isEmpty()
+                    || (!first.failures().isEmpty() && !export.isWanted())) {
                 return first;
             }
-            Report second =
-                    provePass(name, Part.Pass.LEMMAS, reached, script -> scripts.accept(name + "-lemmas", script));
-            return new Report(1, first.goalCount() + second.goalCount(), second.failures(), reached, second.assumed());
+            Report second = provePass(name, Part.Pass.LEMMAS, reached, export);
+            return first.failures().isEmpty()
+                    ? new Report(
+                            1, first.goalCount() + second.goalCount(), second.failures(), reached, second.assumed())
+                    : first;
         } catch (UnknownCodeException e) {
             return new Report(1, 0, List.of(UNKNOWN_CODE + " in " + name + ": " + e.getMessage()), reached, List.of());
         } catch (IllegalArgumentException e) {
-            String failure = UNKNOWN_CODE + " in " + name + ": a declaration in core.proof or progress.proof does not"
-                    + " fit the model: " + e.getMessage();
+            String failure = UNKNOWN_CODE + " in " + name + ": a declaration does not fit the model: " + e.getMessage();
             return new Report(1, 0, List.of(failure), reached, List.of());
         }
     }
 
-    private Report provePass(String name, Part.Pass pass, Set<String> reached, Consumer<String> scripts) {
+    private Report provePass(String name, Part.Pass pass, Set<String> reached, Export export) {
         StringBuilder script = new StringBuilder();
         try (Solver solver = new Solver(script::append)) {
-            Report report =
-                    new PartCheck(name, part(name, pass), solver, reached).run(specification.has("start", name));
+            boolean isStart = planOf(name).specification().has("start", name);
+            Report report = new PartCheck(name, part(name, pass), solver, reached).run(isStart, export.isWanted());
             if (report.goalCount() > 0) {
-                scripts.accept(script.toString());
+                export.write(pass == Part.Pass.LEMMAS ? name + "-lemmas" : name, script.toString());
             }
             return report;
         }

@@ -2,6 +2,8 @@ package dev.binnacle.spec.refinement;
 
 import dev.binnacle.spec.bytecode.Frame;
 import dev.binnacle.spec.bytecode.Method;
+import dev.binnacle.spec.bytecode.Program;
+import dev.binnacle.spec.bytecode.Purity;
 import dev.binnacle.spec.bytecode.UnknownCodeException;
 import dev.binnacle.spec.bytecode.Value;
 import dev.binnacle.spec.logic.SExpression;
@@ -14,6 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.tree.FieldNode;
 
 /**
  * The declarations that name a place in the code. After a refactoring, one of them may no longer fit. Goals then fail
@@ -71,7 +75,7 @@ final class Hooks {
     /** The declarations whose method, call or loop does not exist. This executes nothing. */
     List<String> misplaced() {
         List<String> failures = new ArrayList<>();
-        declarations(List.of("before", "after", "loop", "during", "contract", "pure", "function"))
+        declarations(List.of("before", "after", "loop", "during", "contract", "call", "pure", "function"))
                 .forEach(each -> {
                     try {
                         checkPlace(each);
@@ -79,7 +83,30 @@ final class Hooks {
                         failures.add(specification.outdated(each, String.valueOf(e.getMessage())));
                     }
                 });
+        specification.partsOf("classes").forEach(name -> {
+            try {
+                checkClosed(specification.classNamed(name.word()));
+            } catch (UnknownCodeException e) {
+                failures.add(specification.outdated(name, String.valueOf(e.getMessage())));
+            }
+        });
         return failures;
+    }
+
+    /** Only the proved calls may change an object of this class, or they could not rely on the invariant. */
+    private void checkClosed(String className) {
+        Program program = specification.program();
+        for (FieldNode field : program.load(className).fields) {
+            if ((field.access & (Opcodes.ACC_PRIVATE | Opcodes.ACC_FINAL)) == 0) {
+                throw new UnknownCodeException("other classes can change the field " + field.name);
+            }
+        }
+        for (Method method : program.methodsOf(className)) {
+            boolean isProved = specification.has("call", method.name()) || specification.has("start", method.name());
+            if (!isProved && !method.isPrivate()) {
+                Purity.check(program, method);
+            }
+        }
     }
 
     private Stream<SExpression> declarations(List<String> kinds) {

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** The formulas of {@code raft.proof}, with each relation replaced by what {@code core.proof} maps it to. */
+/** The formulas of a model, with each relation replaced by what the proof of the code maps it to. */
 final class ModelFormulas {
     private final Specification specification;
     private final Evaluator evaluator;

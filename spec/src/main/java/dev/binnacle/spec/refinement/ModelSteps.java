@@ -128,7 +128,7 @@ final class ModelSteps {
         Instance instance = new Instance(statement, outer.in(state.copy()));
         requireParameters(statement, action, instance.scope);
         proveGuards(action, instance, outer);
-        conditions.reach(state, name);
+        conditions.reach(state, specification.actionNamed(name));
         statement.rest().stream().filter(part -> part.startsWith("set")).forEach(assignment);
         for (String kind : List.of("map", "map-part")) {
             for (SExpression mapping : specification.all(kind)) {

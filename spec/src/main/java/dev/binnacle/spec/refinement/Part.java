@@ -75,8 +75,8 @@ final class Part implements Annotations {
         this.hooks = hooks;
         this.pass = pass;
         this.partOfMethod = partOfMethod;
-        this.everyStep = specification.all("every-step").get(0);
-        this.ofLemmas = specification.all("lemmas").get(0);
+        this.everyStep = specification.only("every-step");
+        this.ofLemmas = specification.only("lemmas");
         Set<String> singletons = specification.partsOf("single").stream()
                 .map(name -> specification.classNamed(name.word()))
                 .collect(Collectors.toSet());
@@ -140,7 +140,10 @@ final class Part implements Annotations {
         finish(Program.simpleName(messageClass.orElse(inputClass)), everyStep, Scope.of(inputs, state, frame));
     }
 
-    /** A method with a contract, or the start, which need not find the invariant but must establish it. */
+    /**
+     * A method with a contract, a call from outside, or the start, which need not find the invariant but must establish
+     * it.
+     */
     void method(SExpression contract) {
         Method method = specification.methodNamed(contract.rest().get(0).word());
         List<Value> arguments = unknownArguments(method);
@@ -150,15 +153,21 @@ final class Part implements Annotations {
         Scope scope = scopeOf(inputs, state, frame);
         if (contract.head().equals("start")) {
             statements.assumeFactsOfModel(state);
-            statements.run(Specification.clause(contract, "first"), scope);
         } else {
-            consumer = storedConsumer(state).expr();
             statements.assumeClauses(contract, "requires", scope);
+        }
+        if (contract.head().equals("contract")) {
+            consumer = storedConsumer(state).expr();
+        } else {
+            statements.run(specification.partsOf("every-call"), scope);
+            statements.run(Specification.clause(contract, "first"), scope);
         }
         frame = new Frame(method, arguments, state, null);
         Value result = executor.execute(frame, state);
         changes = frame.entry().changedIn(state);
-        finish(method.name(), contract, scopeOf(inputs, state, frame).with("result", result));
+        Scope after = scopeOf(inputs, state, frame).with("result", result);
+        statements.run(Specification.clause(contract, "last"), after);
+        finish(method.name(), contract, after);
     }
 
     /** A method that makes a further message of any message, or null. The result must mean something true. */
@@ -419,8 +428,8 @@ final class Part implements Annotations {
         return statements.actionOf(goal);
     }
 
-    /** The declarations that stand in for code which this part does not execute, each with its line. */
+    /** The declarations that stand in for code of the core which this part does not execute, each with its line. */
     List<String> assumed() {
-        return List.copyOf(assumed);
+        return specification.all("every-step").isEmpty() ? List.of() : List.copyOf(assumed);
     }
 }

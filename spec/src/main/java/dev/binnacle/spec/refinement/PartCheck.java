@@ -52,25 +52,39 @@ final class PartCheck {
         }
     }
 
-    CodeProof.Report run(boolean isStart) {
+    /** @param writesAllGoals whether the solver's transcript also gets the goals after a failure */
+    CodeProof.Report run(boolean isStart, boolean writesAllGoals) {
         List<Conditions.Condition> all = part.conditions();
         List<String> failures = new ArrayList<>();
-        for (int i = 0; i < all.size() && failures.isEmpty(); i++) {
-            Conditions.Condition condition = all.get(i);
-            if (condition.kind() == Conditions.Kind.REACHED && part.pass() == Part.Pass.INVARIANT) {
-                checkReached(condition, isStart).ifPresent(failures::add);
-            } else if (condition.kind() == Conditions.Kind.PREMISE
-                    && solver.excludes(and(condition.state().path()))) {
-                failures.add("VACUOUS in " + name + ": " + condition.name()
-                        + ": no execution with its premises reaches the end");
+        for (Conditions.Condition condition : all) {
+            if (failures.isEmpty()) {
+                check(condition, isStart).ifPresent(failures::add);
+            } else if (!writesAllGoals) {
+                break;
             } else if (isGoal(condition)) {
-                checkGoal(condition, true).ifPresent(failures::add);
+                solver.writeGoal(titleOf(condition), failing(condition));
             }
             keep(condition);
         }
         List<String> assumed =
                 failures.stream().anyMatch(each -> each.startsWith(VIOLATED)) ? part.assumed() : List.of();
         return new CodeProof.Report(1, (int) all.stream().filter(this::isGoal).count(), failures, reached, assumed);
+    }
+
+    private Optional<String> check(Conditions.Condition condition, boolean isStart) {
+        if (condition.kind() == Conditions.Kind.REACHED && part.pass() == Part.Pass.INVARIANT) {
+            return checkReached(condition, isStart);
+        } else if (condition.kind() == Conditions.Kind.PREMISE
+                && solver.excludes(and(condition.state().path()))) {
+            return Optional.of("VACUOUS in " + name + ": " + condition.name()
+                    + ": no execution with its premises reaches the end");
+        }
+        return isGoal(condition) ? checkGoal(condition, true) : Optional.empty();
+    }
+
+    private String titleOf(Conditions.Condition goal) {
+        return name + ": " + goal.name()
+                + (goal.trace().isEmpty() ? "" : ", at " + goal.trace().getFirst());
     }
 
     private boolean isGoal(Conditions.Condition condition) {
@@ -100,7 +114,7 @@ final class PartCheck {
     }
 
     private Optional<String> checkGoal(Conditions.Condition goal, boolean isExplained) {
-        Solver.Verdict verdict = solver.ask(failing(goal));
+        Solver.Verdict verdict = solver.askGoal(titleOf(goal), failing(goal));
         if (verdict == Solver.Verdict.IMPOSSIBLE) {
             return Optional.empty();
         }

@@ -14,36 +14,38 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The declarations of {@code core.proof} and {@code progress.proof}, whose first lines explain them. */
+/** The declarations that tie some code to its model. The first lines of {@code core.proof} explain them. */
 final class Specification {
-    private static final List<String> FILES = List.of("core.proof", "progress.proof");
-
     /** Each of these declares several names. */
     private static final Set<String> LISTS =
-            words("state ghost surroundings fixed grows emitted pure function no-overflow");
+            words("state ghost surroundings fixed grows emitted pure function no-overflow classes actions");
 
     /** Only these may change what the proof knows of the core's surroundings. */
     private static final Set<String> AT_THE_BOUNDARY = words("every-step input delivered message output start");
 
-    private static final Set<String> OTHER_KINDS = words(
-            "packages single define map map-part map-given always show prefer "
-                    + "invariant before after contract loop claim relay boundary lemmas lemma during observe assumed-check");
+    private static final Set<String> OTHER_KINDS =
+            words("packages single define map map-part map-given always show prefer "
+                    + "invariant before after contract loop claim relay boundary lemmas lemma during observe "
+                    + "assumed-check call every-call");
 
     private final Program program;
     private final ProofModel model;
+    private final ProvedCode code;
     private final Map<String, List<SExpression>> byKind = new HashMap<>();
     private final Map<String, Map<String, List<SExpression>>> byName = new HashMap<>();
     private final Map<String, Optional<String>> classNames = new ConcurrentHashMap<>();
     private final IdentityHashMap<SExpression, String> places = new IdentityHashMap<>();
 
     /** {@code texts} has the text of each file by its name. */
-    Specification(UnaryOperator<String> texts, ProofModel model, Program program) {
-        this.model = model;
-        this.program = program;
-        for (String file : FILES) {
+    Specification(ProvedCode code, UnaryOperator<String> texts, Function<String, byte[]> classFiles) {
+        this.code = code;
+        this.model = ProofModel.load(code.model());
+        this.program = new Program(code.packagePrefix(), classFiles);
+        for (String file : code.files()) {
             try {
                 SExpression.readAll(texts.apply(file)).forEach(declaration -> add(declaration, file));
             } catch (IllegalArgumentException e) {
@@ -82,6 +84,9 @@ final class Specification {
         if (kind.equals("define")
                 && all(kind, nameOf(declaration.rest().get(0))).size() > 1) {
             throw declaration.error(title + " is the second definition of its name");
+        }
+        if (kind.equals("call") && !clause(declaration, "requires").isEmpty()) {
+            throw declaration.error(title + " has no caller that could prove what it requires; use assume");
         }
         withParts(declaration).forEach(part -> places.put(part, title));
     }
@@ -134,8 +139,20 @@ final class Specification {
         return model;
     }
 
+    /** The name of an action in reports. Several models have an action with the same name. */
+    String actionNamed(String action) {
+        return code == ProvedCode.CORE ? action : code.model() + "/" + action;
+    }
+
     List<SExpression> all(String kind) {
         return byKind.getOrDefault(kind, List.of());
+    }
+
+    /** The declaration of a kind that occurs at most once; an empty one if it is missing. */
+    SExpression only(String kind) {
+        return all(kind).isEmpty()
+                ? SExpression.readAll("(" + kind + ")").getFirst()
+                : all(kind).getFirst();
     }
 
     /** Everything after the first word of these declarations. */

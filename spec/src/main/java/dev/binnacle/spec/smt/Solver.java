@@ -36,7 +36,7 @@ public final class Solver implements AutoCloseable {
     private final Map<List<Expr>, Expr> bodies = new HashMap<>();
     private final Consumer<String> transcript;
 
-    /** {@code transcript} gets the premises, and the questions whose answer is "impossible". */
+    /** {@code transcript} gets the premises, and the question of each goal with its name, whatever the answer. */
     public Solver(Consumer<String> transcript) {
         this.transcript = transcript;
         // It decides only what matters on the present path, and uses its older and here faster solver for arithmetic.
@@ -49,27 +49,43 @@ public final class Solver implements AutoCloseable {
         record(script.assume(formula));
     }
 
-    /** A formula is possible if it is so with the most instances. */
+    /** A formula is possible if it is so with the most instances. This is no part of the transcript. */
     public Verdict ask(Question question) {
-        Verdict verdict = Verdict.UNKNOWN;
+        return answer(question).verdict();
+    }
+
+    /** As {@link #ask}, for the negation of a goal. */
+    public Verdict askGoal(String name, Question question) {
+        Answer answer = answer(question);
+        transcript.accept(Export.titleOf(name) + answer.question() + END_OF_QUESTION);
+        return answer.verdict();
+    }
+
+    /** Adds a goal to the transcript, with the most instances, and asks nothing. */
+    public void writeGoal(String name, Question question) {
+        String text = script.ask(formulasOf(question, DEPTHS.getLast()));
+        transcript.accept(Export.titleOf(name) + text + END_OF_QUESTION);
+    }
+
+    private record Answer(String question, Verdict verdict) {}
+
+    private Answer answer(Question question) {
+        Answer answer = new Answer("", Verdict.UNKNOWN);
         List<Expr> formulas = List.of();
         for (Depths depths : DEPTHS) {
             List<Expr> more = formulasOf(question, depths);
-            if (more.size() == formulas.size() && verdict == Verdict.POSSIBLE) {
+            if (more.size() == formulas.size() && answer.verdict() == Verdict.POSSIBLE) {
                 continue;
             }
             formulas = more;
             String text = script.ask(formulas);
-            verdict = check(text);
+            answer = new Answer(text, check(text));
             evaluate(END_OF_QUESTION);
-            if (verdict == Verdict.IMPOSSIBLE) {
-                transcript.accept(text + END_OF_QUESTION);
-            }
-            if (verdict != Verdict.POSSIBLE) {
+            if (answer.verdict() != Verdict.POSSIBLE) {
                 break;
             }
         }
-        return verdict;
+        return answer;
     }
 
     /** This is no part of the transcript. */

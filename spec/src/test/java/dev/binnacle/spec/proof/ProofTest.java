@@ -3,6 +3,8 @@ package dev.binnacle.spec.proof;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.spec.logic.ProofModel;
+import dev.binnacle.spec.smt.Export;
+import dev.binnacle.spec.smt.ExportedGoal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +14,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -24,7 +27,7 @@ class ProofTest {
     @ParameterizedTest
     @MethodSource("dev.binnacle.spec.proof.Proof#all")
     void every_check_is_proved(Proof proof) throws IOException {
-        ProofReport report = proof.prove();
+        ProofReport report = proof.prove(Export.NONE);
 
         System.out.println(proof.name() + ": " + report.summary());
         assertThat(report.failures()).isEmpty();
@@ -37,6 +40,24 @@ class ProofTest {
                     .as("checks that took long, because %s.premises is out of date; -Drewrite updates it", proof.name())
                     .isLessThan(report.checks().size() / 20);
         }
+    }
+
+    @Test
+    void the_export_of_a_wrong_model_has_every_goal_and_a_solver_refuses_the_broken_one(@TempDir Path directory)
+            throws IOException {
+        Proof proof = Proof.all().get(1);
+        String wrong = ProofModel.read("keyspace.proof").replace("(applied s i) (<= n i)", "(applied s i)");
+
+        ProofReport report = proof.prove(wrong, new Export(directory));
+
+        List<ExportedGoal> goals = ExportedGoal.solveAll(directory).stream()
+                .filter(goal -> goal.name().matches("\\w+/[\\w-]+"))
+                .toList();
+        assertThat(goals).hasSameSizeAs(report.checks());
+        assertThat(goals)
+                .filteredOn(goal -> !goal.holds())
+                .extracting(ExportedGoal::name)
+                .containsExactly("AnswerRead/read-answered-after-committed");
     }
 
     /** The solver proves each of these models, since they exclude what could go wrong. */
@@ -53,7 +74,7 @@ class ProofTest {
     void a_vacuous_proof_fails(String replaced, String replacement, String problem) {
         Proof proof = Proof.all().get(1);
 
-        ProofReport report = proof.prove(ProofModel.read("keyspace.proof").replace(replaced, replacement));
+        ProofReport report = proof.prove(ProofModel.read("keyspace.proof").replace(replaced, replacement), Export.NONE);
 
         assertThat(report.checks()).allMatch(ProofCheck::isProved);
         assertThat(report.summary()).startsWith("FAILED");

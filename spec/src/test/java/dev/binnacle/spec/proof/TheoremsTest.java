@@ -34,6 +34,18 @@ class TheoremsTest {
                         .toList());
     }
 
+    @Test
+    void the_second_checker_demands_every_safety_property() throws IOException {
+        String program = Files.readString(Path.of("recheck.py"));
+
+        for (Proof proof : Proof.all()) {
+            List<String> lines = find(Pattern.compile("(?m)^    \"" + proof.name() + "\": \"(.*)\",$"), program);
+            assertThat(String.join(" ", lines).split(" ", -1))
+                    .as("the theorems of %s in recheck.py", proof.name())
+                    .containsExactlyInAnyOrderElementsOf(propertiesOf(proof.model()));
+        }
+    }
+
     /** The suite {@code planted-bugs} runs the proof with these bugs. */
     @Test
     void each_theorem_about_the_code_names_a_planted_bug_that_the_proof_must_find() throws IOException {

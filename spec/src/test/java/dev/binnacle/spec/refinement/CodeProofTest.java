@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.spec.bytecode.Program;
 import dev.binnacle.spec.logic.ProofModel;
+import dev.binnacle.spec.smt.Export;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ class CodeProofTest {
         CodeProof proof = CodeProof.ofClassPath(SMALL);
 
         proof.checkCoverage();
-        CodeProof.Report report = proof.prove(List.of("VoteRequest"), (name, script) -> {});
+        CodeProof.Report report = proof.prove(List.of("VoteRequest"), Export.NONE);
 
         assertThat(report.failures()).isEmpty();
         assertThat(report.reached()).contains("UpdateTerm", "GrantVote");
@@ -43,7 +44,7 @@ class CodeProofTest {
         UnaryOperator<String> text = file -> ProofModel.read(file).replace("(input Tick)", "");
 
         CodeProof.Report report =
-                new CodeProof(text, Program::fromClassPath, SMALL).prove(List.of("Tick"), (name, script) -> {});
+                new CodeProof(text, Program::fromClassPath, SMALL).prove(List.of("Tick"), Export.NONE);
 
         assertThat(report.failures())
                 .containsExactly("UNKNOWN CODE in Tick: the input Tick has no proof in core.proof");
@@ -55,7 +56,7 @@ class CodeProofTest {
                 file -> ProofModel.read(file).replace("(take GrantVote (t modelTerm)", "(take GrantVote");
 
         CodeProof.Report report =
-                new CodeProof(text, Program::fromClassPath, SMALL).prove(List.of("VoteRequest"), (name, script) -> {});
+                new CodeProof(text, Program::fromClassPath, SMALL).prove(List.of("VoteRequest"), Export.NONE);
 
         assertThat(report.failures())
                 .singleElement()
@@ -68,8 +69,8 @@ class CodeProofTest {
         UnaryOperator<String> text =
                 file -> ProofModel.read(file).replace("(requires (!= restoring 0))", "(requires (= self 0))");
 
-        CodeProof.Report report = new CodeProof(text, Program::fromClassPath, SMALL)
-                .prove(List.of("restore-before-crash"), (name, script) -> {});
+        CodeProof.Report report =
+                new CodeProof(text, Program::fromClassPath, SMALL).prove(List.of("restore-before-crash"), Export.NONE);
 
         assertThat(report.failures()).containsExactly("VACUOUS: no path of restore-before-crash reaches its end");
     }
@@ -134,7 +135,7 @@ class CodeProofTest {
                 .isZero();
 
         CodeProof.Report report =
-                new CodeProof(name -> classFile(directory, name), SMALL).prove(List.of(part), (name, script) -> {});
+                new CodeProof(name -> classFile(directory, name), SMALL).prove(List.of(part), Export.NONE);
         return report.failures().stream().findFirst().orElse(report.summary());
     }
 

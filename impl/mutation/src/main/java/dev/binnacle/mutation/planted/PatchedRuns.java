@@ -6,6 +6,7 @@ import dev.binnacle.mutation.WorkerProcess;
 import dev.binnacle.mutation.planted.PatchCompiler.Patch;
 import dev.binnacle.spec.bytecode.Program;
 import dev.binnacle.spec.refinement.CodeProof;
+import dev.binnacle.spec.smt.Export;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,7 +110,7 @@ final class PatchedRuns implements AutoCloseable {
                     .findFirst()
                     .orElse("");
         }
-        CodeProof.Report report = proof.prove(List.of(part), (name, script) -> {});
+        CodeProof.Report report = proof.prove(List.of(part), Export.NONE);
         // A part may leave no goal for the solver. The run with the bug shows that it judges something.
         return report.failures().stream().findFirst().orElse("");
     }

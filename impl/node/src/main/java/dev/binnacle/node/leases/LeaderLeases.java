@@ -10,18 +10,20 @@ import dev.binnacle.store.StoreError;
 import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.lease.LeaseClock;
+import dev.binnacle.store.lease.LeaseGate;
 import dev.binnacle.store.mvcc.View;
 import dev.binnacle.store.mvcc.View.LeaseInfo;
 import dev.binnacle.store.request.LeaseTimes;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
 /**
  * The remaining time of each lease, which only the leader knows. It renews leases, and proposes to revoke those that
- * have expired. All methods but {@link #leadershipEpoch} run on the store thread.
+ * have expired. Store thread only, unless a method says otherwise.
  *
  * <p>No lease ends while its renewals cannot be served. Before each scan the leader goes the way of a renewal, and the
  * time of all leases stands still while that is overdue.
@@ -31,14 +33,11 @@ final class LeaderLeases implements StoreObserver {
     private static final long OVERDUE_NS = 200_000_000L;
 
     private final LeaseClock clock = new LeaseClock();
+    private final LeaseGate gate = LeaseGate.create();
     private final Clock time;
     private final RenewalPath renewalPath;
     private final long electionMs;
     private final RevokeProposer revokeProposer;
-    private boolean isPrimary;
-    private boolean awaitsFirstEntry;
-    private long term;
-    private volatile long leadershipEpoch; // written on the store thread, read by any
     private volatile boolean isScanning;
     private long overdueFromNs;
     private long stoodStillNs;
@@ -56,8 +55,8 @@ final class LeaderLeases implements StoreObserver {
 
     /** What a renewal must pass before it is served. */
     interface RenewalPath {
-        /** Calls back on the store thread with true, or on any thread with false. */
-        void pass(Consumer<Boolean> callback);
+        /** Calls back on the store thread with the term of a linearizable read, or on any thread with none. */
+        void pass(Consumer<OptionalLong> callback);
     }
 
     LeaderLeases(Clock time, long electionMs, RenewalPath renewalPath, RevokeProposer revokeProposer) {
@@ -67,28 +66,18 @@ final class LeaderLeases implements StoreObserver {
         this.revokeProposer = revokeProposer;
     }
 
-    /**
-     * A new leader starts the times only when it has applied the first entry of its term, in {@link #published}. Before
-     * that, entries of earlier terms can still grant and revoke leases.
-     */
     void roleChanged(LeadershipStatus leadership) {
-        boolean isLeader = leadership.role() == RoleName.LEADER;
-        term = leadership.term();
-        awaitsFirstEntry = isLeader && !isPrimary;
-        if (!isLeader && isPrimary) {
+        gate.onRole(leadership.role() == RoleName.LEADER, leadership.term());
+        if (!gate.isPrimary()) {
             clock.demote();
-            isPrimary = false;
         }
     }
 
     @Override
     public void published(View view, long appliedTerm) {
-        if (awaitsFirstEntry && appliedTerm == term) {
-            onRenewalsServed();
+        if (gate.onPublished(appliedTerm)) {
+            awaitNextScan(time.nowNs());
             clock.promote(nowMs(), electionMs, view.leases());
-            leadershipEpoch = clock.leadershipEpoch();
-            awaitsFirstEntry = false;
-            isPrimary = true;
         }
         if (clock.takeDueScan()) {
             scan();
@@ -97,23 +86,17 @@ final class LeaderLeases implements StoreObserver {
 
     /** Whether this member knows the times: it is the leader and has applied an entry of its term. */
     boolean isPrimary() {
-        return isPrimary;
+        return gate.isPrimary();
     }
 
-    /** Identifies the current leadership of this member. A request takes it before its ReadIndex round. Any thread. */
-    long leadershipEpoch() {
-        return leadershipEpoch;
-    }
-
-    /**
-     * Whether this member has been the leader since a request took {@code epoch}; only then may it serve the request.
-     */
-    boolean isStillPrimary(long epoch) {
-        return isPrimary && clock.isCurrentEpoch(epoch);
+    /** See {@link LeaseGate#mayAnswer}. */
+    boolean mayAnswer(long readTerm) {
+        return gate.mayAnswer(readTerm);
     }
 
     /** Restarts the time of a lease. Returns its granted TTL in seconds, or 0 if it does not exist or has expired. */
     long renew(long leaseId) {
+        Invariant.check(isPrimary(), "only a leader that keeps the time renews a lease");
         long ttlSeconds = clock.renew(nowMs(), leaseId);
         if (ttlSeconds > 0) {
             renewals.increment();
@@ -143,14 +126,14 @@ final class LeaderLeases implements StoreObserver {
 
     /** The ids of all leases. On the leader, those that end first come first. */
     List<Long> leaseIds(View view) {
-        return isPrimary
+        return isPrimary()
                 ? clock.byDeadline()
                 : view.leases().stream().map(LeaseInfo::leaseId).toList();
     }
 
     @Override
     public void applied(Command command, StoreResponse response) {
-        if (!isPrimary) {
+        if (!isPrimary()) {
             return;
         }
         if (response.result() instanceof Result.LeaseGrant grant) {
@@ -170,14 +153,13 @@ final class LeaderLeases implements StoreObserver {
 
     /** Proposes to revoke the leases that have expired. Called after each {@link #SCAN_INTERVAL}. */
     void scan() {
-        if (isPrimary && clock.isEmpty()) {
+        if (isPrimary() && clock.isEmpty()) {
             onRenewalsServed();
-        } else if (isPrimary && !isScanning) {
+        } else if (isPrimary() && !isScanning) {
             isScanning = true;
-            long epoch = leadershipEpoch;
-            renewalPath.pass(isPassed -> {
+            renewalPath.pass(readTerm -> {
                 isScanning = false;
-                if (isPassed && isStillPrimary(epoch)) {
+                if (readTerm.isPresent() && mayAnswer(readTerm.getAsLong())) {
                     onRenewalsServed();
                     revokeExpired();
                 }
@@ -187,14 +169,18 @@ final class LeaderLeases implements StoreObserver {
 
     private void onRenewalsServed() {
         long nowNs = time.nowNs();
-        stoodStillNs += isPrimary ? Math.max(0, nowNs - overdueFromNs) : 0;
+        stoodStillNs += Math.max(0, nowNs - overdueFromNs);
+        awaitNextScan(nowNs);
+    }
+
+    private void awaitNextScan(long nowNs) {
         overdueFromNs = nowNs + SCAN_INTERVAL.toNanos() + OVERDUE_NS;
     }
 
     private void revokeExpired() {
-        Invariant.check(isPrimary, "only a leader that has applied an entry of its term lets leases expire");
+        Invariant.check(isPrimary(), "only a leader that has applied an entry of its term lets leases expire");
         for (long leaseId : clock.expired(nowMs(), LeaseClock.REVOKES_PER_SCAN_MAX)) {
-            revokeProposer.propose(term, new Command.LeaseRevoke(leaseId));
+            revokeProposer.propose(gate.revokeTerm(), new Command.LeaseRevoke(leaseId));
         }
     }
 

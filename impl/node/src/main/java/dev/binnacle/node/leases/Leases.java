@@ -18,14 +18,15 @@ import dev.binnacle.store.request.LeaseTimes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Renews leases and lets them expire, which only the leader does. The leader first confirms its leadership with a
- * ReadIndex round: a member that was replaced without noticing must not promise more time than the new leader will
- * grant. A confirmation does not count if leadership was lost and regained after it was requested. Among three voters,
- * the request of a follower is itself the confirmation; see {@link FollowerTerm}.
+ * linearizable read: a member that was replaced without noticing must not promise more time than the new leader will
+ * grant. Among three voters, the request of a follower spares that read its round; see {@link FollowerTerm}.
  */
 public final class Leases implements LeaseApi {
     /** The id of a lease → its granted TTL in seconds. */
@@ -140,23 +141,22 @@ public final class Leases implements LeaseApi {
     }
 
     /** Goes the way of a renewal without renewing anything; see {@link LeaderLeases.RenewalPath}. */
-    private void passRenewalPath(Consumer<Boolean> callback) {
+    private void passRenewalPath(Consumer<OptionalLong> callback) {
         if (node.condition().isDiskHanging()) { // if no member is ready, a load balancer passes no renewal on
-            callback.accept(false);
+            callback.accept(OptionalLong.empty());
             return;
         }
-        node.read((view, failure) -> {
-            if (failure != null || !store.tryExecute(agent -> callback.accept(true))) {
-                callback.accept(false);
+        node.consensus().read((applied, failure) -> {
+            if (applied == null || !store.tryExecute(agent -> callback.accept(OptionalLong.of(applied.term())))) {
+                callback.accept(OptionalLong.empty());
             }
         });
     }
 
     /** Runs {@code onStoreThread} if this member is the leader, and fails with LEADER_CHANGED otherwise. */
     private void runAsLeader(@Nullable FollowerTerm asker, Runnable onStoreThread, ResponseCallback<?> callback) {
-        long epoch = leases.leadershipEpoch();
-        StoreAgent.StoreTask serve = agent -> {
-            if (leases.isStillPrimary(epoch)) {
+        LongConsumer serve = readTerm -> {
+            if (leases.mayAnswer(readTerm)) {
                 onStoreThread.run();
             } else if (leases.isPrimary()) {
                 runAsLeader(null, onStoreThread, callback); // a new leadership needs a new confirmation
@@ -165,10 +165,10 @@ public final class Leases implements LeaseApi {
             }
         };
         node.consensus().readFor(asker, (applied, failure) -> {
-            if (failure != null) {
-                callback.fail(failure);
+            if (applied == null) {
+                callback.accept(null, failure);
             } else {
-                store.executeOrRefuse(callback, serve);
+                store.executeOrRefuse(callback, agent -> serve.accept(applied.term()));
             }
         });
     }

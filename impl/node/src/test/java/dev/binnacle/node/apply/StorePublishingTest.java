@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.binnacle.node.BareNode;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
+import dev.binnacle.raft.client.ReadGate;
 import dev.binnacle.replication.consensus.ReadRequest;
 import dev.binnacle.replication.fake.Outcome;
 import dev.binnacle.statemachine.request.RequestFailure;
@@ -49,7 +50,9 @@ class StorePublishingTest {
     private Outcome<AppliedState> read(long index) {
         return Outcome.of(callback -> node.replica
                 .applier()
-                .enqueueReads(index, List.of(new ReadRequest(callback, node.replica.nextDeadlineNs()))));
+                .enqueueReads(
+                        ReadGate.create().onConfirmedByFollower(index),
+                        List.of(new ReadRequest(callback, node.replica.nextDeadlineNs()))));
     }
 
     private static Entry empty(long index) {

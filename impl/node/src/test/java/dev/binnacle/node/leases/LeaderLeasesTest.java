@@ -14,6 +14,7 @@ import dev.binnacle.store.mvcc.View;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +29,7 @@ class LeaderLeasesTest {
     private static final long AFTER_EXPIRY_NS = Long.MAX_VALUE / 2;
 
     private final LeaderLeases leases =
-            new LeaderLeases(new ManualClock(), 1_000, path -> path.accept(true), (term, revoke) -> {});
+            new LeaderLeases(new ManualClock(), 1_000, path -> path.accept(OptionalLong.of(2)), (term, revoke) -> {});
 
     private static LeadershipStatus leaderIn(long term) {
         return new LeadershipStatus(RoleName.LEADER, term, 1, 0);
@@ -42,13 +43,13 @@ class LeaderLeasesTest {
 
     @Test
     void only_the_leader_is_primary_for_leases() {
-        assertThat(leases.isStillPrimary(leases.leadershipEpoch())).isFalse();
+        assertThat(leases.mayAnswer(2)).isFalse();
 
         lead(leases, 2, NO_LEASES);
-        assertThat(leases.isStillPrimary(leases.leadershipEpoch())).isTrue();
+        assertThat(leases.mayAnswer(2)).isTrue();
 
         leases.roleChanged(FOLLOWER);
-        assertThat(leases.isStillPrimary(leases.leadershipEpoch())).isFalse();
+        assertThat(leases.mayAnswer(2)).isFalse();
     }
 
     /** Entries of earlier terms can still grant and revoke leases. */
@@ -67,12 +68,11 @@ class LeaderLeasesTest {
     @Test
     void a_request_from_an_earlier_leadership_is_not_served_in_a_later_one() {
         lead(leases, 2, NO_LEASES);
-        long leadershipEpoch = leases.leadershipEpoch();
         leases.roleChanged(FOLLOWER);
         lead(leases, 4, NO_LEASES);
 
-        assertThat(leases.isStillPrimary(leadershipEpoch)).isFalse();
-        assertThat(leases.isStillPrimary(leases.leadershipEpoch())).isTrue();
+        assertThat(leases.mayAnswer(2)).isFalse();
+        assertThat(leases.mayAnswer(4)).isTrue();
     }
 
     /**
@@ -103,8 +103,8 @@ class LeaderLeasesTest {
                 return 0;
             }
         };
-        LeaderLeases expiredLeases =
-                new LeaderLeases(clock, 1_000, path -> path.accept(true), (term, revoke) -> terms.add(term));
+        LeaderLeases expiredLeases = new LeaderLeases(
+                clock, 1_000, path -> path.accept(OptionalLong.of(5)), (term, revoke) -> terms.add(term));
 
         lead(expiredLeases, 5, oneLease);
         clockNs.set(AFTER_EXPIRY_NS);
@@ -135,8 +135,8 @@ class LeaderLeasesTest {
                 Clock.class.getClassLoader(),
                 new Class<?>[] {Clock.class},
                 (proxy, method, arguments) -> method.getName().equals("leaseTimeNs") ? leaseNs.get() : 0L);
-        LeaderLeases many =
-                new LeaderLeases(clock, 1_000, path -> path.accept(true), (term, revoke) -> revokes.add(revoke));
+        LeaderLeases many = new LeaderLeases(
+                clock, 1_000, path -> path.accept(OptionalLong.of(2)), (term, revoke) -> revokes.add(revoke));
         lead(many, 2, NO_LEASES);
         for (int id = 1; id <= count; id++) {
             long ttlSeconds = id == 1 ? 3 : 2;

@@ -14,6 +14,7 @@ import dev.binnacle.replication.storage.ProposalHeader;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
 import java.util.List;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +24,7 @@ class LeasesOfNewLeaderTest {
     private static final long TTL_SECONDS = 60;
 
     private final LeaderLeases leases =
-            new LeaderLeases(new ManualClock(), 1_000, path -> path.accept(true), (term, revoke) -> {});
+            new LeaderLeases(new ManualClock(), 1_000, path -> path.accept(OptionalLong.of(2)), (term, revoke) -> {});
     private final BareNode node = new BareNode();
     private final StoreAgent store = node.context.store();
     private final ApplyAgent<?> applier = node.replica.applier();

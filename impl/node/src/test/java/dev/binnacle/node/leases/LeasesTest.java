@@ -9,6 +9,7 @@ import dev.binnacle.replication.peer.PeerRpcCodec;
 import dev.binnacle.replication.peer.PeerRpcCodec.IdAndFlag;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.statemachine.request.ResponseCallback;
+import dev.binnacle.statemachine.storage.AppliedState;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.request.LeaseTimes;
@@ -166,10 +167,12 @@ class LeasesTest {
     @Test
     void a_renewal_from_an_earlier_leadership_needs_a_new_confirmation() {
         Outcome<Long> renewed = receiveRenewal();
+        AppliedState earlier = node.applied();
         node.follow(2);
         lead();
 
-        node.serveReads();
+        node.inbox.reads.removeFirst().callback().succeed(earlier);
+        node.clock.settle();
         assertThat(renewed.isPending()).isTrue();
         node.serveReads();
         assertThat(renewed.value()).isEqualTo(10);

@@ -326,11 +326,16 @@ final class Leader extends RaftRole {
 
     @Override
     public void onReadIndexRequest(Message.ReadIndexRequest request) {
-        if (hasCommittedInTerm() && isMajorityWith(request.from())) {
+        if (isConfirmedBy(request.from())) {
             reads.answerWithoutRound(request);
         } else {
             addRead(request.from(), request.readId());
         }
+    }
+
+    /** Whether a request of this term from that member needs no round, so that the commit index is its read index. */
+    boolean isConfirmedBy(long memberId) {
+        return hasCommittedInTerm() && isMajorityWith(memberId);
     }
 
     private boolean isMajorityWith(long memberId) {

@@ -119,6 +119,13 @@ public final class RaftCore implements Consensus, Input.Handler {
         return node.status();
     }
 
+    @Override
+    public long readIndexFor(long followerId, long term) {
+        boolean isConfirmed =
+                term == node.term() && node.role() instanceof Leader leader && leader.isConfirmedBy(followerId);
+        return isConfirmed ? node.log().commitIndex() : NOT_CONFIRMED;
+    }
+
     // ---- messages ----
 
     @Override

@@ -78,4 +78,9 @@ public final class TracedConsensus implements Consensus {
     public RaftStatus status() {
         return core.status();
     }
+
+    @Override
+    public long readIndexFor(long followerId, long term) {
+        return core.readIndexFor(followerId, term);
+    }
 }

@@ -2,13 +2,17 @@ package dev.binnacle.raft.core;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.raft.Consensus;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.RaftConfig;
+import dev.binnacle.raft.ServerIds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Thesis §6.4: linearizable reads without log entries, step by step. */
 class ReadPaperTest {
@@ -106,6 +110,32 @@ class ReadPaperTest {
         cluster.tick(TestNode.HEARTBEAT_TICKS);
 
         assertThat(served(cluster.member(2))).containsExactly(new Output.ServeRead(7, 1));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 1", "3, 1", "4, -1", "5, -1"})
+    void a_follower_confirms_its_leader_only_if_the_two_are_a_majority_of_the_voters(int voterCount, long index) {
+        TestCluster cluster = TestCluster.of(voterCount);
+        cluster.elect(1);
+        cluster.deliverAll();
+
+        assertThat(cluster.member(1).readIndexFor(2, 1)).isEqualTo(index);
+    }
+
+    @Test
+    void a_request_confirms_nothing_in_another_term_from_a_stranger_or_at_a_follower() {
+        TestCluster cluster = clusterWithOneCommand();
+        TestNode leader = cluster.member(1);
+
+        assertThat(leader.readIndexFor(2, 1)).isEqualTo(2);
+        assertThat(List.of(
+                        leader.readIndexFor(2, 0),
+                        leader.readIndexFor(2, 2),
+                        leader.readIndexFor(1, 1),
+                        leader.readIndexFor(9, 1),
+                        leader.readIndexFor(ServerIds.of(2, 1), 1),
+                        cluster.member(3).readIndexFor(2, 1)))
+                .containsOnly(Consensus.NOT_CONFIRMED);
     }
 
     @Test

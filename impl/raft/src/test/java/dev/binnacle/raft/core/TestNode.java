@@ -193,6 +193,10 @@ public final class TestNode implements Output.Handler {
         return core.status();
     }
 
+    long readIndexFor(long followerId, long term) {
+        return core.readIndexFor(followerId, term);
+    }
+
     RoleName role() {
         return status().role();
     }

@@ -3,6 +3,8 @@ package dev.binnacle.replication.apply;
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.raft.client.ReadGate.ReadIndex;
+import dev.binnacle.replication.consensus.AppliedProposal;
 import dev.binnacle.replication.consensus.PendingProposals;
 import dev.binnacle.replication.consensus.ProposalResult;
 import dev.binnacle.replication.consensus.ReadRequest;
@@ -17,7 +19,6 @@ import dev.binnacle.statemachine.members.MemberCodec;
 import dev.binnacle.statemachine.members.MemberCommand;
 import dev.binnacle.statemachine.members.MemberTable;
 import dev.binnacle.statemachine.request.RequestFailure;
-import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.statemachine.storage.AppliedState;
 import dev.binnacle.statemachine.storage.DurableState;
 import dev.binnacle.statemachine.storage.ReceivedSnapshot;
@@ -77,11 +78,8 @@ public final class ApplyAgent<R> implements Agent {
         this.members = published.table();
     }
 
-    /** A proposal of this member. */
-    private record AppliedProposal<R>(long sequence, ProposalResult<R> result) {}
-
     /** Linearizable reads that share a read index. */
-    private record ReadRound(long index, List<ReadRequest> requests) {
+    private record ReadRound(ReadIndex index, List<ReadRequest> requests) {
         void succeed(AppliedState applied) {
             requests.forEach(request -> request.callback().succeed(applied));
         }
@@ -127,20 +125,21 @@ public final class ApplyAgent<R> implements Agent {
     }
 
     /** The reads succeed once {@code index} is published: at once and on the caller's thread, if it already is. */
-    public void enqueueReads(long index, List<ReadRequest> requests) {
+    public void enqueueReads(ReadIndex index, List<ReadRequest> requests) {
         ReadRound round = new ReadRound(index, requests);
-        if (index <= appliedIndex()) {
-            round.succeed(published);
+        AppliedState state = published;
+        if (index.mayAnswer(state.index())) {
+            round.succeed(state);
         } else if (waitingReads.add(round, requests.get(0).deadlineNs()) == WaitingList.FULL) {
             round.fail(RequestFailure.TOO_MANY_REQUESTS);
-        } else if (appliedIndex() >= index) {
+        } else if (index.mayAnswer(appliedIndex())) {
             serveReads(); // the agent has published the index in the meantime, and may not have seen the round
         }
     }
 
     private void serveReads() {
-        long index = appliedIndex();
-        waitingReads.removeIf(round -> round.index <= index, round -> round.succeed(published));
+        AppliedState state = published;
+        waitingReads.removeIf(round -> round.index.mayAnswer(state.index()), round -> round.succeed(state));
     }
 
     /** Runs {@code task} on the thread of this agent, also if its queue is full. The caller limits such tasks. */
@@ -231,7 +230,8 @@ public final class ApplyAgent<R> implements Agent {
 
     private void keepResult(byte[] proposal, @Nullable R value, @Nullable RequestFailure refusal) {
         ProposalResult<R> result = new ProposalResult<>(value, members.members(), refusal);
-        unpublished.add(new AppliedProposal<>(ProposalHeader.sequence(proposal), result));
+        unpublished.add(new AppliedProposal<>(
+                lastIndex, ProposalHeader.proposerId(proposal), ProposalHeader.sequence(proposal), result));
     }
 
     private void publishIfApplied() {
@@ -252,10 +252,7 @@ public final class ApplyAgent<R> implements Agent {
 
     private void completeProposals() {
         for (AppliedProposal<R> proposal : unpublished) {
-            ResponseCallback<ProposalResult<R>> callback = pendingProposals.remove(proposal.sequence);
-            if (callback != null) {
-                callback.succeed(proposal.result);
-            }
+            pendingProposals.answer(proposal, appliedIndex());
         }
         unpublished.clear();
     }

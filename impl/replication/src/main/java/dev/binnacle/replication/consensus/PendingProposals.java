@@ -1,6 +1,7 @@
 package dev.binnacle.replication.consensus;
 
 import dev.binnacle.raft.Invariant;
+import dev.binnacle.raft.client.WriteGate;
 import dev.binnacle.replication.storage.ProposalHeader;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.statemachine.request.ResponseCallback;
@@ -11,9 +12,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The callbacks of proposals that are not applied yet, by sequence number. The low bits of a sequence number are its
- * slot in a table of fixed size; slots are claimed and released with compare-and-set. The table limits the number of
- * proposals in flight. The proposer limits their size in bytes.
+ * The callbacks of proposals that are not applied yet. The {@link WriteGate} decides which entry belongs to a proposal.
+ * The low bits of a proposal's number are its slot in a table of fixed size; slots are claimed and released with
+ * compare-and-set. The table limits the number of proposals in flight. The proposer limits their size in bytes.
  */
 public final class PendingProposals<R> {
     /** Returned in place of a sequence number when no slot is free. */
@@ -25,14 +26,13 @@ public final class PendingProposals<R> {
     private final AtomicReferenceArray<@Nullable PendingProposal> slots;
     private final int mask;
     private final long memberId;
-    private final long firstSequence;
-    private final AtomicLong nextSequence;
+    private final WriteGate gate;
+    private final AtomicLong nextNumber = new AtomicLong();
     private final AtomicLong removedCount = new AtomicLong();
 
     /**
      * @param memberId of this member, for the header of its proposals
-     * @param firstSequence higher than any sequence number of this member before its last restart, so that an entry of
-     *     that time is not taken for a newer proposal
+     * @param firstSequence random, and not negative; see {@link WriteGate#create}
      * @param slotCount a power of two
      */
     public PendingProposals(long memberId, long firstSequence, int slotCount) {
@@ -41,32 +41,45 @@ public final class PendingProposals<R> {
         this.mask = slotCount - 1;
 
         this.memberId = memberId;
-        this.firstSequence = firstSequence;
-        this.nextSequence = new AtomicLong(firstSequence);
+        this.gate = WriteGate.create(memberId, firstSequence);
     }
 
     /** Any thread. Returns the sequence number of the proposal, or {@link #FULL}. */
     public long register(ResponseCallback<ProposalResult<R>> callback, long deadlineNs) {
-        long sequence = nextSequence.getAndIncrement();
-        PendingProposal proposal = new PendingProposal(sequence, callback, deadlineNs);
-        if (!slots.compareAndSet((int) sequence & mask, null, proposal)) {
+        long number = nextNumber.getAndIncrement();
+        if (!slots.compareAndSet(slotOf(number), null, new PendingProposal(number, callback, deadlineNs))) {
             removedCount.incrementAndGet();
 
             return FULL;
         }
-        return sequence;
+        return gate.sequenceOf(number);
     }
 
-    /** Any thread. Returns the callback to the first caller only; null if the proposal is not or no longer pending. */
-    public @Nullable ResponseCallback<ProposalResult<R>> remove(long sequence) {
-        int slot = (int) sequence & mask;
-        PendingProposal proposal = slots.get(slot);
-        if (proposal == null || proposal.sequence != sequence || !slots.compareAndSet(slot, proposal, null)) {
-            return null;
+    /** Any thread. Answers the proposal of this entry, if it is still pending. */
+    public void answer(AppliedProposal<R> entry, long publishedIndex) {
+        PendingProposal proposal = candidateFor(entry.sequence());
+        if (proposal != null
+                && gate.mayAnswer(proposal.number, entry.proposerId(), entry.sequence(), entry.index(), publishedIndex)
+                && remove(proposal)) {
+            proposal.callback.succeed(entry.result());
+        }
+    }
+
+    /** Returns true to the first caller only. */
+    private boolean remove(PendingProposal proposal) {
+        if (!slots.compareAndSet(slotOf(proposal.number), proposal, null)) {
+            return false;
         }
         removedCount.incrementAndGet();
+        return true;
+    }
 
-        return proposal.callback;
+    private int slotOf(long number) {
+        return (int) number & mask;
+    }
+
+    private @Nullable PendingProposal candidateFor(long sequence) {
+        return slots.get(slotOf(gate.writeOf(sequence)));
     }
 
     public long memberId() {
@@ -84,7 +97,7 @@ public final class PendingProposals<R> {
 
     /** How many proposals are pending; may be outdated at once. */
     public long count() {
-        return Math.max(0, nextSequence.get() - firstSequence - removedCount.get());
+        return Math.max(0, nextNumber.get() - removedCount.get());
     }
 
     /** Records the term in which the proposal went to the core, or {@link #NOT_PROPOSED} if the core rejected it. */
@@ -96,8 +109,8 @@ public final class PendingProposals<R> {
     }
 
     private @Nullable PendingProposal find(long sequence) {
-        PendingProposal proposal = slots.get((int) sequence & mask);
-        return proposal != null && proposal.sequence == sequence ? proposal : null;
+        PendingProposal proposal = candidateFor(sequence);
+        return proposal != null && gate.isEntryOf(proposal.number, memberId, sequence) ? proposal : null;
     }
 
     /** Fails the proposal with this payload if this member proposed it. */
@@ -108,9 +121,9 @@ public final class PendingProposals<R> {
     }
 
     public void fail(long sequence, RequestFailure failure) {
-        ResponseCallback<ProposalResult<R>> callback = remove(sequence);
-        if (callback != null) {
-            callback.fail(failure);
+        PendingProposal proposal = find(sequence);
+        if (proposal != null && remove(proposal)) {
+            proposal.callback.fail(failure);
         }
     }
 
@@ -145,20 +158,20 @@ public final class PendingProposals<R> {
         for (int slot = 0; slot <= mask; slot++) {
             PendingProposal proposal = slots.get(slot);
             if (proposal != null && condition.test(proposal)) {
-                fail(proposal.sequence, failure.apply(proposal));
+                fail(gate.sequenceOf(proposal.number), failure.apply(proposal));
             }
         }
     }
 
     private final class PendingProposal {
-        private final long sequence;
+        private final long number;
         private final ResponseCallback<ProposalResult<R>> callback;
         private final long deadlineNs;
 
         private volatile long term = NOT_PROPOSED; // written by the consensus agent
 
-        PendingProposal(long sequence, ResponseCallback<ProposalResult<R>> callback, long deadlineNs) {
-            this.sequence = sequence;
+        PendingProposal(long number, ResponseCallback<ProposalResult<R>> callback, long deadlineNs) {
+            this.number = number;
             this.callback = callback;
             this.deadlineNs = deadlineNs;
         }

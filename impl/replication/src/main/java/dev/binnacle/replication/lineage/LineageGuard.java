@@ -83,6 +83,11 @@ public final class LineageGuard {
             public RaftStatus status() {
                 return core.status();
             }
+
+            @Override
+            public long readIndexFor(long followerId, long term) {
+                return core.readIndexFor(followerId, term);
+            }
         };
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
+import dev.binnacle.raft.client.ReadGate;
 import dev.binnacle.replication.consensus.PendingProposals;
 import dev.binnacle.replication.consensus.ReadRequest;
 import dev.binnacle.replication.fake.FakeStateMachine;
@@ -43,7 +44,7 @@ class ApplyAgentTest {
         ResponseCallback<AppliedState> callback =
                 (applied, failure) -> results.add(applied == null ? failure : applied.index());
         applier.enqueueReads(
-                index,
+                ReadGate.create().onConfirmedByFollower(index),
                 List.of(new ReadRequest(
                         callback, clock.nowNs() + Duration.ofSeconds(7).toNanos())));
     }

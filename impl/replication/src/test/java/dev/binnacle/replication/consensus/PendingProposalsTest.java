@@ -11,25 +11,38 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class PendingProposalsTest {
-    private static final long FIRST_SEQUENCE = 1L << 40;
+    private static final long FIRST_SEQUENCE = 123_456_789_012_345L;
     private static final int SLOT_COUNT = 1 << 16;
 
     private final PendingProposals<Long> pendingProposals = new PendingProposals<>(7, FIRST_SEQUENCE, 1 << 16);
     private final List<RequestFailure> failures = new ArrayList<>();
-    private final ResponseCallback<ProposalResult<Long>> callback = this::recordFailure;
+    private final List<ProposalResult<Long>> results = new ArrayList<>();
+    private final ResponseCallback<ProposalResult<Long>> callback = this::record;
 
-    private void recordFailure(@Nullable ProposalResult<Long> response, @Nullable RequestFailure failure) {
+    private void record(@Nullable ProposalResult<Long> response, @Nullable RequestFailure failure) {
         if (failure != null) {
             failures.add(failure);
+        } else if (response != null) {
+            results.add(response);
         }
     }
 
+    /** The result of an entry is its index. */
+    private void publish(long index, long proposerId, long sequence) {
+        var result = new ProposalResult<>(index, List.of(), null);
+        pendingProposals.answer(new AppliedProposal<>(index, proposerId, sequence, result), index);
+    }
+
     @Test
-    void a_proposal_is_removed_once() {
+    void a_proposal_is_answered_once() {
         long sequence = pendingProposals.register(callback, 0);
 
-        assertThat(pendingProposals.remove(sequence)).isSameAs(callback);
-        assertThat(pendingProposals.remove(sequence)).isNull();
+        publish(1, 7, sequence);
+        publish(2, 7, sequence);
+        pendingProposals.fail(sequence, RequestFailure.STOPPED);
+
+        assertThat(results).extracting(ProposalResult::value).containsExactly(1L);
+        assertThat(failures).isEmpty();
     }
 
     @Test
@@ -44,10 +57,13 @@ class PendingProposalsTest {
     }
 
     @Test
-    void an_entry_from_before_a_restart_removes_no_proposal() {
+    void an_entry_from_before_a_restart_or_of_another_member_answers_no_proposal() {
         long sequence = pendingProposals.register(callback, 0);
 
-        assertThat(pendingProposals.remove(sequence - SLOT_COUNT)).isNull();
+        publish(1, 7, sequence - SLOT_COUNT);
+        publish(2, 8, sequence);
+        pendingProposals.fail(sequence + SLOT_COUNT, RequestFailure.STOPPED);
+
         assertThat(pendingProposals.isPending(sequence)).isTrue();
     }
 
@@ -60,7 +76,7 @@ class PendingProposalsTest {
 
         assertThat(pendingProposals.register(callback, 0)).isEqualTo(PendingProposals.FULL);
         assertThat(pendingProposals.count()).isEqualTo(SLOT_COUNT);
-        pendingProposals.remove(first + 1);
+        publish(1, 7, first + 1);
         assertThat(pendingProposals.register(callback, 0)).isNotEqualTo(PendingProposals.FULL);
     }
 

@@ -7,9 +7,11 @@ import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.raft.RoleName;
+import dev.binnacle.replication.consensus.FollowerTerm;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -18,8 +20,14 @@ import java.util.function.Consumer;
 public final class FakeCore implements Consensus {
     public final List<Input> inputs = new ArrayList<>();
 
+    /** The random number with which the core was started. */
+    public long seed;
+
     /** The outputs of the next step. */
     public final Deque<Output> outputs = new ArrayDeque<>();
+
+    /** The read index for the requests of these followers. */
+    public final Map<FollowerTerm, Long> confirmedIndexes = new HashMap<>();
 
     public RaftStatus status = new RaftStatus(
             RoleName.FOLLOWER,
@@ -44,5 +52,10 @@ public final class FakeCore implements Consensus {
     @Override
     public RaftStatus status() {
         return status;
+    }
+
+    @Override
+    public long readIndexFor(long followerId, long term) {
+        return confirmedIndexes.getOrDefault(new FollowerTerm(followerId, term), NOT_CONFIRMED);
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.raft.ConfigurationChange;
 import dev.binnacle.raft.Input;
+import dev.binnacle.replication.consensus.AppliedProposal;
 import dev.binnacle.replication.consensus.ConsensusClient;
 import dev.binnacle.replication.consensus.ConsensusInbox;
 import dev.binnacle.replication.consensus.PendingProposals;
@@ -17,7 +18,6 @@ import dev.binnacle.replication.storage.ProposalHeader;
 import dev.binnacle.replication.system.SystemClock;
 import dev.binnacle.replication.system.ThreadScheduler;
 import dev.binnacle.statemachine.request.RequestFailure;
-import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreResponse;
 import java.util.ArrayList;
@@ -93,10 +93,8 @@ final class InboxRaces {
         public void onProposal(byte[] payload) {
             int number = payload[ProposalHeader.SIZE_BYTES];
             proposed.add(number);
-            ResponseCallback<ProposalResult<StoreResponse>> callback = pending.remove(ProposalHeader.sequence(payload));
-            if (callback != null) {
-                callback.succeed(new ProposalResult<>(new StoreResponse(number, new Result.Done()), List.of(), null));
-            }
+            var result = new ProposalResult<>(new StoreResponse(number, new Result.Done()), List.of(), null);
+            pending.answer(new AppliedProposal<>(1, pending.memberId(), ProposalHeader.sequence(payload), result), 1);
         }
 
         @Override

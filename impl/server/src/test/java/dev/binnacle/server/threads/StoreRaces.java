@@ -16,6 +16,7 @@ import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.EntryKind;
 import dev.binnacle.raft.Membership;
 import dev.binnacle.raft.SnapshotMeta;
+import dev.binnacle.raft.client.ReadGate;
 import dev.binnacle.replication.apply.ApplyAgent;
 import dev.binnacle.replication.apply.SlowApplyMonitor;
 import dev.binnacle.replication.consensus.PendingProposals;
@@ -186,7 +187,7 @@ final class StoreRaces {
             CompletableFuture<View> view = new CompletableFuture<>();
             ResponseCallback<View> callback = callbackOf(view);
             applier.enqueueReads(
-                    commitIndex,
+                    ReadGate.create().onConfirmedByFollower(commitIndex),
                     List.of(new ReadRequest(
                             (applied, refusal) -> callback.accept(applied == null ? null : agent.view(), refusal), 0)));
             return view;

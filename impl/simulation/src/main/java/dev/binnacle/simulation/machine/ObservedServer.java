@@ -76,6 +76,11 @@ final class ObservedServer implements MemberView {
             public RaftStatus status() {
                 return core == started ? ObservedServer.this.status() : started.status();
             }
+
+            @Override
+            public long readIndexFor(long followerId, long term) {
+                return started.readIndexFor(followerId, term);
+            }
         };
     }
 

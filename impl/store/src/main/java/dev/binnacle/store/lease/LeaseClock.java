@@ -1,5 +1,6 @@
 package dev.binnacle.store.lease;
 
+import dev.binnacle.store.Invariant;
 import dev.binnacle.store.mvcc.View.LeaseInfo;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,6 +13,7 @@ import java.util.TreeSet;
 /**
  * The expiry times of leases, which only the leader keeps. They are not replicated: after a leader change a lease can
  * live longer than its TTL, but never shorter. Has no clock of its own: {@code nowMs} is the time of a monotonic clock.
+ * This class finds leases and orders them; the {@link LeaseTimer} of each lease decides.
  */
 public final class LeaseClock {
     /** The revokes that a leader proposes at once. Other writes wait behind no more of them. */
@@ -23,10 +25,7 @@ public final class LeaseClock {
      */
     static final long RETRY_MS = 3_000;
 
-    private static final long MS_PER_SECOND = 1_000;
-
     private final Map<Long, LeaseDeadline> deadlines = new HashMap<>();
-    private long leadershipEpoch;
     private final NavigableSet<LeaseDeadline> byNextCheck = new TreeSet<>(
             Comparator.comparingLong(LeaseDeadline::nextCheckMs).thenComparingLong(LeaseDeadline::leaseId));
 
@@ -36,34 +35,17 @@ public final class LeaseClock {
     private boolean isScanDue;
 
     /** @param nextCheckMs the deadline, or the time to report the expired lease again */
-    private record LeaseDeadline(long leaseId, long ttlSeconds, long deadlineMs, long nextCheckMs) {}
+    private record LeaseDeadline(long leaseId, LeaseTimer timer, long nextCheckMs) {}
 
     /**
-     * This member became the leader: every lease restarts with its remaining (from the last checkpoint) or full TTL,
-     * extended by {@code extendMs}. spec: Lease!BecomeLeader.
+     * This member became the leader: every lease restarts with its full TTL, extended by {@code extendMs}. A
+     * checkpoint that came from etcd does not count, because no renewal clears it. spec: Lease!BecomeLeader.
      */
     public void promote(long nowMs, long extendMs, List<LeaseInfo> leases) {
         demote();
-        leadershipEpoch++;
         for (LeaseInfo lease : leases) {
-            long remaining = lease.remainingTtlSeconds() > 0 ? lease.remainingTtlSeconds() : lease.grantedTtlSeconds();
-            long deadlineMs = nowMs + remaining * MS_PER_SECOND + extendMs;
-            replace(new LeaseDeadline(lease.leaseId(), lease.grantedTtlSeconds(), deadlineMs, deadlineMs));
+            checkAtDeadline(lease.leaseId(), LeaseTimer.start(nowMs, lease.grantedTtlSeconds(), extendMs));
         }
-    }
-
-    /** Number of times that this member became the leader. */
-    public long leadershipEpoch() {
-        return leadershipEpoch;
-    }
-
-    /**
-     * Whether a confirmation of leadership that was requested in {@code epoch} is still valid. A confirmation from an
-     * earlier epoch is not, even if this member leads again: the log may since contain a revoke of the lease that is to
-     * be renewed. spec: Lease!Prove.
-     */
-    public boolean isCurrentEpoch(long epoch) {
-        return leadershipEpoch == epoch;
     }
 
     /** This member is no longer the leader: clears all deadlines. */
@@ -78,8 +60,7 @@ public final class LeaseClock {
 
     /** Called when a grant is applied. */
     public void granted(long nowMs, long leaseId, long ttlSeconds) {
-        long deadlineMs = nowMs + ttlSeconds * MS_PER_SECOND;
-        replace(new LeaseDeadline(leaseId, ttlSeconds, deadlineMs, deadlineMs));
+        checkAtDeadline(leaseId, LeaseTimer.start(nowMs, ttlSeconds, 0));
     }
 
     /** Called when a revoke is applied. */
@@ -109,31 +90,32 @@ public final class LeaseClock {
      */
     public long renew(long nowMs, long leaseId) {
         LeaseDeadline deadline = deadlines.get(leaseId);
-        if (deadline == null || hasExpired(deadline, nowMs)) {
+        if (deadline == null) {
             return 0;
         }
-        // Keeps the extension that a new leader has granted. spec: Lease!KeepAlive.
-        long deadlineMs = Math.max(deadline.deadlineMs, nowMs + deadline.ttlSeconds * MS_PER_SECOND);
-        replace(new LeaseDeadline(leaseId, deadline.ttlSeconds, deadlineMs, deadlineMs));
-        return deadline.ttlSeconds;
+        long ttlSeconds = deadline.timer.renew(nowMs);
+        if (ttlSeconds > 0) {
+            checkAtDeadline(leaseId, deadline.timer);
+        }
+        return ttlSeconds;
     }
 
     /** Whether the lease exists and is expired; its revoke may not be applied yet. */
     public boolean hasExpired(long nowMs, long leaseId) {
         LeaseDeadline deadline = deadlines.get(leaseId);
-        return deadline != null && hasExpired(deadline, nowMs);
+        return deadline != null && deadline.timer.hasExpired(nowMs);
     }
 
     /** Remaining time in whole seconds; 0 if expired, -1 for an unknown lease. */
     public long remainingSeconds(long nowMs, long leaseId) {
         LeaseDeadline deadline = deadlines.get(leaseId);
-        return deadline == null ? -1 : Math.max(0, deadline.deadlineMs - nowMs) / MS_PER_SECOND;
+        return deadline == null ? -1 : Math.max(0, deadline.timer.deadlineMs() - nowMs) / LeaseTimer.MS_PER_SECOND;
     }
 
     /** The ids of all leases, earliest deadline first. */
     public List<Long> byDeadline() {
         return byNextCheck.stream() // nearly sorted already
-                .sorted(Comparator.comparingLong(LeaseDeadline::deadlineMs))
+                .sorted(Comparator.comparingLong(deadline -> deadline.timer.deadlineMs()))
                 .map(LeaseDeadline::leaseId)
                 .toList();
     }
@@ -144,7 +126,8 @@ public final class LeaseClock {
      * is returned again after 3 s.
      */
     public List<Long> expired(long nowMs, int countMax) {
-        NavigableSet<LeaseDeadline> all = byNextCheck.headSet(new LeaseDeadline(Long.MAX_VALUE, 0, nowMs, nowMs), true);
+        LeaseDeadline bound = new LeaseDeadline(Long.MAX_VALUE, LeaseTimer.start(nowMs, 0, 0), nowMs);
+        NavigableSet<LeaseDeadline> all = byNextCheck.headSet(bound, true);
         NavigableSet<LeaseDeadline> due = new TreeSet<>(byNextCheck.comparator());
         for (Iterator<LeaseDeadline> latest = all.descendingIterator();
                 latest.hasNext() && due.size() < countMax / 4; ) {
@@ -154,14 +137,15 @@ public final class LeaseClock {
             due.add(earliest.next());
         }
         for (LeaseDeadline deadline : due) {
-            replace(new LeaseDeadline(deadline.leaseId, deadline.ttlSeconds, deadline.deadlineMs, nowMs + RETRY_MS));
+            Invariant.check(deadline.timer.expire(nowMs), "a lease is checked only after its deadline");
+            replace(new LeaseDeadline(deadline.leaseId, deadline.timer, nowMs + RETRY_MS));
         }
         lastOfFullScan = due.size() == countMax ? due.last().leaseId : 0;
         return due.stream().map(LeaseDeadline::leaseId).toList();
     }
 
-    private static boolean hasExpired(LeaseDeadline deadline, long nowMs) {
-        return deadline.deadlineMs <= nowMs;
+    private void checkAtDeadline(long leaseId, LeaseTimer timer) {
+        replace(new LeaseDeadline(leaseId, timer, timer.deadlineMs()));
     }
 
     private void replace(LeaseDeadline deadline) {

@@ -35,21 +35,21 @@ class LeaseClockTest {
         assertThat(clock.expired(13_000, 500)).containsExactly(7L);
     }
 
-    /**
-     * A counterexample that TLC found for Lease.tla with three leaders: the log can contain a revoke of the lease to
-     * renew.
-     */
     @Test
-    void a_leadership_check_of_an_earlier_epoch_does_not_count() {
-        clock.promote(0, 3_000, List.of());
-        long epoch = clock.leadershipEpoch();
-        assertThat(clock.isCurrentEpoch(epoch)).isTrue();
+    void a_lease_whose_revoke_was_proposed_is_not_renewed_even_if_the_clock_goes_back() {
+        clock.granted(0, 7, 10);
+        assertThat(clock.expired(10_000, 500)).containsExactly(7L);
 
-        clock.demote();
-        clock.promote(100, 3_000, List.of(new LeaseInfo(7, 10, 0, List.of())));
+        assertThat(clock.renew(9_999, 7)).isZero();
+    }
 
-        assertThat(clock.isCurrentEpoch(epoch)).isFalse();
-        assertThat(clock.isCurrentEpoch(clock.leadershipEpoch())).isTrue();
+    /** A lease that was moved from etcd can have a checkpoint, and a former leader may have renewed it since. */
+    @Test
+    void a_checkpoint_does_not_shorten_the_time_that_a_new_leader_gives() {
+        clock.promote(0, 0, List.of(new LeaseInfo(7, 600, 20, List.of())));
+
+        assertThat(clock.expired(599_999, 500)).isEmpty();
+        assertThat(clock.expired(600_000, 500)).containsExactly(7L);
     }
 
     @Test
@@ -92,10 +92,10 @@ class LeaseClockTest {
     @Test
     void a_new_leader_restarts_and_extends_every_ttl() {
         clock.granted(0, 9, 1);
-        clock.promote(5_000, 1_000, List.of(new LeaseInfo(1, 60, 0, List.of()), new LeaseInfo(2, 600, 20, List.of())));
+        clock.promote(5_000, 1_000, List.of(new LeaseInfo(1, 60, 0, List.of()), new LeaseInfo(2, 600, 0, List.of())));
 
         assertThat(clock.remainingSeconds(5_000, 1)).isEqualTo(61);
-        assertThat(clock.remainingSeconds(5_000, 2)).isEqualTo(21);
+        assertThat(clock.remainingSeconds(5_000, 2)).isEqualTo(601);
         assertThat(clock.remainingSeconds(5_000, 9)).isEqualTo(-1);
         assertThat(clock.renew(6_000, 2)).isEqualTo(600);
         clock.demote();

@@ -55,12 +55,11 @@ class LeaseDeadlinesTest {
     }
 
     @Test
-    void each_leadership_has_the_next_epoch_and_only_the_leases_of_the_store() {
+    void each_leadership_has_only_the_leases_of_the_store() {
         clock.granted(0, 1, 1);
 
-        clock.promote(100, 50, List.of(new LeaseInfo(2, 9, 1, List.of()), new LeaseInfo(3, 2, 0, List.of())));
+        clock.promote(100, 50, List.of(new LeaseInfo(2, 1, 0, List.of()), new LeaseInfo(3, 2, 0, List.of())));
 
-        assertThat(clock.leadershipEpoch()).isOne();
         assertThat(clock.expired(1149, 9)).isEmpty();
         assertThat(clock.expired(1150, 9)).containsExactly(2L);
         assertThat(clock.expired(2149, 9)).isEmpty();

@@ -159,9 +159,9 @@ public final class ConsensusAgent implements Agent, ConsensusInbox.Handler {
     @Override
     public void onRead(ReadRequest request) {
         FollowerTerm asker = request.asker();
-        if (asker != null
-                && asker.confirms(core.status(), node.applier().applied().term())) {
-            node.applier().enqueueReads(core.commitIndex(), List.of(request));
+        long index = asker == null ? Consensus.NOT_CONFIRMED : core.readIndexFor(asker);
+        if (index != Consensus.NOT_CONFIRMED) {
+            node.applier().enqueueReads(requests.reads().gate().onConfirmedByFollower(index), List.of(request));
         } else {
             requests.reads().add(request);
         }

@@ -4,10 +4,10 @@ import dev.binnacle.raft.Consensus;
 import dev.binnacle.raft.Input;
 import dev.binnacle.raft.Invariant;
 import dev.binnacle.raft.Output;
-import dev.binnacle.raft.RaftStatus;
 import dev.binnacle.replication.apply.ApplyAgent;
 import dev.binnacle.replication.consensus.ConsensusState;
 import dev.binnacle.replication.consensus.ConsensusState.LeadershipStatus;
+import dev.binnacle.replication.consensus.FollowerTerm;
 import dev.binnacle.replication.log.WalAgent;
 import java.util.function.Consumer;
 
@@ -23,6 +23,7 @@ final class CoreDriver {
     private long requestedPersistId;
     private long persistedId;
     private long appliedIndex;
+    private boolean isStepping;
 
     /** @param unappliedSizeBytesMax size of committed entries with which the state machine counts as behind */
     CoreDriver(
@@ -49,7 +50,13 @@ final class CoreDriver {
     }
 
     void step(Input input) {
-        core.step(input, outputs);
+        Invariant.check(!isStepping, "the consumer of the outputs does not step the core");
+        isStepping = true;
+        try {
+            core.step(input, outputs);
+        } finally {
+            isStepping = false;
+        }
         if (!state.leadership().equals(publishedLeadership)) {
             publishStatus();
         }
@@ -94,8 +101,9 @@ final class CoreDriver {
         return unapplied.isFull();
     }
 
-    RaftStatus status() {
-        return core.status();
+    /** See {@link Consensus#readIndexFor}. */
+    long readIndexFor(FollowerTerm asker) {
+        return core.readIndexFor(asker.serverId(), asker.term());
     }
 
     /** Includes committed entries that the disk of this member does not have yet. */

@@ -4,6 +4,7 @@ import dev.binnacle.raft.Entry;
 import dev.binnacle.raft.Message;
 import dev.binnacle.raft.Output;
 import dev.binnacle.raft.Output.RejectionReason;
+import dev.binnacle.raft.client.ReadGate.ReadIndex;
 import dev.binnacle.replication.apply.ApplyAgent;
 import dev.binnacle.replication.consensus.ConsensusState;
 import dev.binnacle.replication.consensus.ReadRequest;
@@ -61,9 +62,10 @@ final class OutputDispatcher implements Output.Handler {
 
     @Override
     public void onServeRead(Output.ServeRead serveRead) {
-        List<ReadRequest> reads = requests.reads().remove(serveRead.readId());
+        ReadIndex index = requests.reads().gate().onResult(serveRead);
+        List<ReadRequest> reads = requests.reads().removeCoveredBy(index);
         if (!reads.isEmpty()) {
-            applier.enqueueReads(serveRead.index(), reads);
+            applier.enqueueReads(index, reads);
         }
     }
 

@@ -103,9 +103,9 @@ final class RequestQueues {
         if (!batch.isEmpty() && !holdsBack(batch)) {
             core.step(new Input.Proposed(batch));
         }
-        long readId = reads.startRound(clock.nowNs());
-        if (readId != ReadQueue.NO_ROUND) {
-            core.step(new Input.ReadRequested(readId));
+        Input.ReadRequested round = reads.startRound(clock.nowNs());
+        if (round != null) {
+            core.step(round);
         }
         ConfigurationChange change = changes.poll(core.appliedIndex());
         if (change != null) {

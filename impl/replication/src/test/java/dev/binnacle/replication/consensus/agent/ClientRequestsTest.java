@@ -13,6 +13,7 @@ import dev.binnacle.raft.Output.RejectionReason;
 import dev.binnacle.raft.RoleName;
 import dev.binnacle.replication.BareReplica;
 import dev.binnacle.replication.consensus.ConsensusInbox;
+import dev.binnacle.replication.consensus.FollowerTerm;
 import dev.binnacle.replication.fake.FakeCore;
 import dev.binnacle.replication.fake.FakeProcess;
 import dev.binnacle.replication.fake.Outcome;
@@ -130,10 +131,37 @@ class ClientRequestsTest {
 
     /** So an entry from before a restart is not taken for a new proposal. */
     @Test
-    void sequence_numbers_begin_at_the_time_of_the_start() {
+    void sequence_numbers_begin_at_the_random_number_of_the_start() {
         write();
 
-        assertThat(ProposalHeader.sequence(proposed().get(0))).isEqualTo(node.clock.wallTimeMs() << 20);
+        assertThat(ProposalHeader.sequence(proposed().get(0)))
+                .isEqualTo(core.seed >>> 2)
+                .isNotZero();
+    }
+
+    @Test
+    void a_request_of_a_follower_needs_a_round_only_if_the_core_does_not_confirm_it() {
+        core.confirmedIndexes.put(new FollowerTerm(2, 5), 3L);
+
+        Outcome<AppliedState> confirmed =
+                node.call(callback -> member.client.readFor(new FollowerTerm(2, 5), callback));
+        assertThat(confirmed.value().index()).isEqualTo(3);
+        assertThat(core.inputsOf(Input.ReadRequested.class)).isEmpty();
+
+        Outcome<AppliedState> other = node.call(callback -> member.client.readFor(new FollowerTerm(2, 4), callback));
+        assertThat(other.isPending()).isTrue();
+        assertThat(core.inputsOf(Input.ReadRequested.class)).hasSize(1);
+    }
+
+    @Test
+    void a_request_that_its_follower_has_confirmed_waits_until_its_index_is_published() {
+        core.confirmedIndexes.put(new FollowerTerm(2, 5), 4L);
+
+        Outcome<AppliedState> read = node.call(callback -> member.client.readFor(new FollowerTerm(2, 5), callback));
+        assertThat(read.isPending()).isTrue();
+
+        member.emit(new Output.Apply(List.of(AgentWithFakeCore.fourthEntry(1))));
+        assertThat(read.value().index()).isEqualTo(4);
     }
 
     @Test

@@ -2,6 +2,8 @@ package dev.binnacle.replication.consensus.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.raft.Input;
+import dev.binnacle.raft.Output;
 import dev.binnacle.replication.consensus.ReadRequest;
 import dev.binnacle.replication.runtime.ManualClock;
 import dev.binnacle.replication.runtime.WaitingList;
@@ -9,6 +11,8 @@ import dev.binnacle.statemachine.request.RequestFailure;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class ReadQueueTest {
@@ -25,32 +29,37 @@ class ReadQueueTest {
         return request;
     }
 
-    private long roundAfter(Duration pause) {
+    private Input.@Nullable ReadRequested roundAfter(Duration pause) {
         clock.advance(pause);
         queue.retryStale(clock.nowNs());
         return queue.startRound(clock.nowNs());
     }
 
+    private List<ReadRequest> servedBy(Input.@Nullable ReadRequested round) {
+        var result = new Output.ServeRead(Objects.requireNonNull(round).readId(), 1);
+        return queue.removeCoveredBy(queue.gate().onResult(result));
+    }
+
     @Test
     void a_round_serves_no_read_that_arrived_after_it_began() {
         ReadRequest early = read();
-        long first = roundAfter(Duration.ZERO);
+        var first = roundAfter(Duration.ZERO);
         ReadRequest late = read();
-        long second = roundAfter(Duration.ZERO);
+        var second = roundAfter(Duration.ZERO);
 
-        assertThat(queue.remove(first)).containsExactly(early);
-        assertThat(queue.remove(second)).containsExactly(late);
+        assertThat(servedBy(first)).containsExactly(early);
+        assertThat(servedBy(second)).containsExactly(late);
     }
 
     @Test
     void a_round_without_a_result_is_repeated_after_half_a_second() {
         ReadRequest request = read();
-        long lost = roundAfter(Duration.ZERO);
+        var lost = roundAfter(Duration.ZERO);
 
-        assertThat(roundAfter(Duration.ofMillis(499))).isEqualTo(ReadQueue.NO_ROUND);
-        assertThat(queue.remove(roundAfter(Duration.ofMillis(1)))).containsExactly(request);
-        assertThat(queue.remove(lost)).isEmpty();
-        assertThat(roundAfter(TIMEOUT)).isEqualTo(ReadQueue.NO_ROUND);
+        assertThat(roundAfter(Duration.ofMillis(499))).isNull();
+        assertThat(servedBy(roundAfter(Duration.ofMillis(1)))).containsExactly(request);
+        assertThat(servedBy(lost)).isEmpty();
+        assertThat(roundAfter(TIMEOUT)).isNull();
     }
 
     @Test

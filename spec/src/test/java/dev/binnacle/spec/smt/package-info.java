@@ -1,0 +1,4 @@
+@NullMarked
+package dev.binnacle.spec.smt;
+
+import org.jspecify.annotations.NullMarked;
