@@ -24,6 +24,8 @@ import dev.binnacle.spec.invariant.CheckedInvariants;
 import dev.binnacle.spec.invariant.InvariantChecker;
 import dev.binnacle.spec.invariant.InvariantViolation;
 import dev.binnacle.statemachine.members.ClusterMember;
+import dev.binnacle.store.FixedSizes;
+import dev.binnacle.wal.format.BufferSizes;
 import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.List;
@@ -157,7 +159,8 @@ public final class Simulation {
     private SimulationResult run(Runnable lastCheck) {
         Throwable violation = null;
         try {
-            WaitDetector.supervise(events, this::runPhases);
+            WaitDetector.supervise(
+                    events, scenario.config().hasTinySizes() ? this::runPhasesWithTinySizes : this::runPhases);
             lastCheck.run();
         } catch (RuntimeException | AssertionError e) {
             violation = withNames(e); // a violation, a failed invariant of the core, or a bug that would stop a member
@@ -185,6 +188,13 @@ public final class Simulation {
         return named.equals(text)
                 ? failure
                 : new InvariantViolation(property, named.substring(property.length() + 2)).initCause(failure);
+    }
+
+    private void runPhasesWithTinySizes() {
+        var _ = FixedSizes.whileTiny(() -> BufferSizes.whileTiny(() -> {
+            runPhases();
+            return true;
+        }));
     }
 
     private void runPhases() {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * this list holds little beyond what the command and the index hold anyway. Read it before the revision is compacted.
  */
 public final class EventList extends AbstractList<Event> implements RandomAccess {
-    private static final long COPIED_BYTES_MAX = 1 << 20;
+    private static final int COPIED_BYTES_MAX = 1 << 20;
     private static final byte[] NO_VALUE = {};
     private static final Object STORED = new Object();
 
@@ -34,7 +34,8 @@ public final class EventList extends AbstractList<Event> implements RandomAccess
     /** @param isValueCopied whether the value comes from the store, and not from the command */
     public void addPut(MvccKeyValue kv, boolean isValueCopied) {
         copiedBytes += isValueCopied ? kv.value().length : 0;
-        changes.add(isValueCopied && copiedBytes > COPIED_BYTES_MAX ? STORED : new Event(false, kv));
+        changes.add(
+                isValueCopied && copiedBytes > FixedSizes.choose(COPIED_BYTES_MAX, 4) ? STORED : new Event(false, kv));
     }
 
     public void addDelete(byte[] key) {

@@ -1,5 +1,6 @@
 package dev.binnacle.backup.format;
 
+import dev.binnacle.store.FixedSizes;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -50,7 +51,9 @@ public final class EffectReader {
         long doneIndex = afterIndex;
         int next = 0;
         for (BackupFile.Changes file : files) {
-            while (next < files.size() && ahead.size() < FILES_AHEAD && bytesAhead < BYTES_AHEAD) {
+            while (next < files.size()
+                    && ahead.size() < FixedSizes.choose(FILES_AHEAD, 2)
+                    && bytesAhead < BYTES_AHEAD) {
                 BackupFile.Changes fetched = files.get(next++);
                 bytesAhead += fetched.sizeBytes();
                 ahead.add(
@@ -103,7 +106,7 @@ public final class EffectReader {
         int partCount = content.getInt();
         Deque<CompletableFuture<ByteBuffer>> ahead = new ArrayDeque<>();
         for (int number = 0; number < partCount; number++) {
-            while (ahead.size() < PARTS_AHEAD && number + ahead.size() < partCount) {
+            while (ahead.size() < FixedSizes.choose(PARTS_AHEAD, 2) && number + ahead.size() < partCount) {
                 String part = parts.nameOf(number + ahead.size());
                 ahead.add(IoFutures.start(() -> folder.read(part), executor));
             }

@@ -4,6 +4,7 @@ import dev.binnacle.backend.file.Revision;
 import dev.binnacle.backup.format.EffectVisitor;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.TableChange;
+import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend;
 import java.io.IOException;
@@ -293,7 +294,7 @@ public final class ChangeJournal {
         private void readPiece() {
             long[] pieceBytes = {0};
             if (unread.sub() > 0) { // a scan begins only at the start of a revision
-                while (unread.sub() > 0 && pieceBytes[0] < READ_BYTES_MAX) {
+                while (unread.sub() > 0 && pieceBytes[0] < readBytesMax()) {
                     MvccKeyValue record = read(unread);
                     if (record != null) {
                         waiting.put(unread, record);
@@ -308,14 +309,18 @@ public final class ChangeJournal {
                 records.scan(unread.main(), throughRevision, (main, sub, record) -> {
                     waiting.put(new Revision(main, sub), record);
                     pieceBytes[0] += sizeOf(record);
-                    return pieceBytes[0] < READ_BYTES_MAX;
+                    return pieceBytes[0] < readBytesMax();
                 });
             }
-            Revision end = pieceBytes[0] < READ_BYTES_MAX
+            Revision end = pieceBytes[0] < readBytesMax()
                     ? new Revision(throughRevision + 1, 0)
                     : waiting.lastKey().next();
             waiting.putAll(kept(unread, end));
             unread = end;
         }
+    }
+
+    private static int readBytesMax() {
+        return FixedSizes.choose(READ_BYTES_MAX, 1);
     }
 }

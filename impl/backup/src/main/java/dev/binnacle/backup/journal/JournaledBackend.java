@@ -4,6 +4,7 @@ import dev.binnacle.backup.format.EffectCodec;
 import dev.binnacle.backup.format.EffectVisitor;
 import dev.binnacle.backup.format.TableChange;
 import dev.binnacle.statemachine.storage.DatabaseDamagedException;
+import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
@@ -144,7 +145,9 @@ public final class JournaledBackend implements ForwardingBackend {
         long startIndex = journal.startIndex();
         int count = 0;
         for (;
-                count < DELETIONS_PER_ENTRY_MAX && !storedIndexes.isEmpty() && storedIndexes.element() <= startIndex;
+                count < FixedSizes.choose(DELETIONS_PER_ENTRY_MAX, 2)
+                        && !storedIndexes.isEmpty()
+                        && storedIndexes.element() <= startIndex;
                 count++) {
             database.delete(Table.BACKUP_JOURNAL, bytesOf(storedIndexes.remove()));
         }

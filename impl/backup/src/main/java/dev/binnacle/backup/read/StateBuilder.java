@@ -2,6 +2,7 @@ package dev.binnacle.backup.read;
 
 import dev.binnacle.backup.format.EffectVisitor;
 import dev.binnacle.backup.format.TableChange;
+import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.StorageBackend;
 
@@ -36,7 +37,7 @@ public final class StateBuilder implements EffectVisitor {
     }
 
     private void onWrite() {
-        if (++writeCount % WRITES_PER_COMMIT == 0) {
+        if (++writeCount % FixedSizes.choose(WRITES_PER_COMMIT, 2) == 0) {
             database.markApplied(0, 0);
         }
     }

@@ -4,6 +4,7 @@ import dev.binnacle.backup.format.BackupFile;
 import dev.binnacle.backup.format.FileKind;
 import dev.binnacle.backup.format.IoFutures;
 import dev.binnacle.backup.format.Point;
+import dev.binnacle.store.FixedSizes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,7 @@ final class BaseWriter {
     /**
      * Changes of this many parts, or of the size of the base if that is more, make a restore slow enough for a base.
      */
-    private static final long PARTS_PER_BASE_MIN = 256;
+    private static final int PARTS_PER_BASE_MIN = 256;
 
     private static final long RETRY_MS_MIN = 1_000;
     private static final long RETRY_MS_MAX = 600_000;
@@ -192,7 +193,8 @@ final class BaseWriter {
         if (last == null || ageMs >= policy.idleBaseIntervalMs()) {
             return true;
         }
-        long changesBytesMax = Math.max(PARTS_PER_BASE_MIN * policy.partBytes(), last.sizeBytes());
+        long changesBytesMax =
+                Math.max((long) FixedSizes.choose(PARTS_PER_BASE_MIN, 4) * policy.partBytes(), last.sizeBytes());
         return newest.index() > last.point().index()
                 && (ageMs >= policy.baseInterval().toMillis()
                         || chain.sizeBytes() - chainBytesAtBase >= changesBytesMax);

@@ -7,6 +7,7 @@ import dev.binnacle.backup.format.FileKind;
 import dev.binnacle.backup.format.Point;
 import dev.binnacle.backup.format.SealedChanges;
 import dev.binnacle.backup.format.TimelineFolder;
+import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.MvccKeyValue;
 import java.io.IOException;
 import java.util.Objects;
@@ -141,7 +142,7 @@ final class ChangeChain {
         BackupFile.Changes last = Objects.requireNonNull(head);
         int partBytes = context.policy().partBytes();
         EffectWriter writer = new EffectWriter(folder, newest.index(), partBytes, buffer, context.random());
-        BooleanSupplier isFull = () -> writer.sizeBytes() >= (long) PARTS_PER_FILE * partBytes;
+        BooleanSupplier isFull = () -> writer.sizeBytes() >= (long) FixedSizes.choose(PARTS_PER_FILE, 2) * partBytes;
         try {
             Point end = context.journal().copy(last.point(), newest.index(), context.target()::check, writer, isFull);
             if (end.index() == last.point().index()) {

@@ -28,6 +28,7 @@ public final class ScenarioFormat {
         text.append(" faults-ms=").append(scenario.faultsMs());
         text.append(" ending=").append(ScenarioFields.wordOf(scenario.ending()));
         text.append(" varied-flags=").append(yesOrNo(config.variesFlags()));
+        text.append(config.hasTinySizes() ? " tiny-sizes=yes" : "");
         if (config.isPhysical()) {
             text.append("\nphysical voters=")
                     .append(config.members().voterCount())
@@ -112,6 +113,9 @@ public final class ScenarioFormat {
                         disk(section(sections, "disk")),
                         variesFlags);
         config = sections.containsKey("age") ? config.with(age(section(sections, "age"))) : config;
+        if (run.containsKey("tiny-sizes") && ScenarioFields.yesOrNo(run, "tiny-sizes")) {
+            config = config.withTinySizes();
+        }
         long seed = number(run, "seed");
         RunEnding ending = run.containsKey("ending")
                 ? RunEnding.of(ScenarioFields.required(run, "ending"))

@@ -12,6 +12,7 @@ import dev.binnacle.raft.RaftConfig;
  *     whether the members keep so few entries that a member that was down needs a snapshot
  * @param isPhysical whether the members have default flags, and run the shipped transport on simulated sockets. Actions
  *     then set the speeds, and of the first three settings only the number of voters counts
+ * @param hasTinySizes whether the pages, buffers and batches of the store, the log and the backup are tiny
  */
 public record SimulationConfig(
         MemberSettings members,
@@ -19,7 +20,8 @@ public record SimulationConfig(
         DiskSettings disk,
         boolean variesFlags,
         boolean isPhysical,
-        ClusterAge age) {
+        ClusterAge age,
+        boolean hasTinySizes) {
     /** Limit of members that can be added in one run. */
     public static final int JOINER_COUNT_MAX = 10;
 
@@ -28,14 +30,14 @@ public record SimulationConfig(
 
     /** A new cluster whose network loses, repeats and reorders single messages. */
     public SimulationConfig(MemberSettings members, NetworkSettings network, DiskSettings disk, boolean variesFlags) {
-        this(members, network, disk, variesFlags, false, ClusterAge.NEW);
+        this(members, network, disk, variesFlags, false, ClusterAge.NEW, false);
     }
 
     public static SimulationConfig physical(int voterCount, boolean variesFlags) {
         var defaults =
                 new MemberSettings(voterCount, new RaftConfig.Timing(1, 10, 5), RaftConfig.Limits.DEFAULT, true, true);
         return new SimulationConfig(
-                defaults, NetworkSettings.HEALTHY, DiskSettings.HEALTHY, variesFlags, true, ClusterAge.NEW);
+                defaults, NetworkSettings.HEALTHY, DiskSettings.HEALTHY, variesFlags, true, ClusterAge.NEW, false);
     }
 
     public int electionMs() {
@@ -60,23 +62,27 @@ public record SimulationConfig(
     }
 
     public SimulationConfig with(MemberSettings other) {
-        return new SimulationConfig(other, network, disk, variesFlags, isPhysical, age);
+        return new SimulationConfig(other, network, disk, variesFlags, isPhysical, age, hasTinySizes);
     }
 
     public SimulationConfig with(NetworkSettings other) {
-        return isPhysical ? this : new SimulationConfig(members, other, disk, variesFlags, false, age);
+        return isPhysical ? this : new SimulationConfig(members, other, disk, variesFlags, false, age, hasTinySizes);
     }
 
     public SimulationConfig with(DiskSettings other) {
-        return isPhysical ? this : new SimulationConfig(members, network, other, variesFlags, false, age);
+        return isPhysical ? this : new SimulationConfig(members, network, other, variesFlags, false, age, hasTinySizes);
     }
 
     public SimulationConfig with(ClusterAge other) {
-        return new SimulationConfig(members, network, disk, variesFlags, isPhysical, other);
+        return new SimulationConfig(members, network, disk, variesFlags, isPhysical, other, hasTinySizes);
+    }
+
+    public SimulationConfig withTinySizes() {
+        return new SimulationConfig(members, network, disk, variesFlags, isPhysical, age, true);
     }
 
     public SimulationConfig withEqualFlags() {
-        return new SimulationConfig(members, network, disk, false, isPhysical, age);
+        return new SimulationConfig(members, network, disk, false, isPhysical, age, hasTinySizes);
     }
 
     /**

@@ -46,6 +46,9 @@ public record SimulationScenario(
             case 12 -> aged(generateMixed(seed));
             default -> generateForModels(seed);
         };
+        if (seed / 16 % 8 == 5 && !scenario.config.isPhysical()) { // each kind of run in turn
+            scenario = scenario.withConfig(scenario.config.withTinySizes());
+        }
         return switch ((int) (seed % 8)) {
             case 0, 2, 7 ->
                 new SimulationScenario(

@@ -1,5 +1,6 @@
 package dev.binnacle.store.mvcc;
 
+import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.storage.LentRecord;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,8 @@ final class KeptRecords {
         this.tree = tree;
         this.compactRevision = compactRevision;
         this.revision = revision;
-        this.filterBits = (int) Math.min(FILTER_BITS_MAX, FILTER_BITS_PER_KEY * (1L + tree.countedSize()));
+        this.filterBits =
+                (int) Math.min(FixedSizes.choose(FILTER_BITS_MAX, 4), FILTER_BITS_PER_KEY * (1L + tree.countedSize()));
     }
 
     /** Visits the whole index, which must not change afterwards. */

@@ -1,5 +1,6 @@
 package dev.binnacle.store.mvcc;
 
+import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.LentRecord;
 import dev.binnacle.store.storage.StorageBackend.PartVisitor;
@@ -67,7 +68,7 @@ final class KeyHash {
     /** Consecutive records. */
     final class Part implements PartVisitor {
         private final CRC32C crc = new CRC32C();
-        private byte[] pending = new byte[PENDING_BYTES];
+        private byte[] pending = new byte[pendingBytes()];
         private int pendingBytes;
         private long hashedBytes;
         private long keptFingerprints;
@@ -90,7 +91,7 @@ final class KeyHash {
 
         private void add(long main, int sub, LentRecord record) {
             int valueBytes = EtcdRecordCodec.valueSizeBytes(record);
-            boolean copiesValue = valueBytes < PENDING_BYTES / 8;
+            boolean copiesValue = valueBytes < pendingBytes() / 8;
             reserve(EtcdRecordCodec.REVISION_KEY_BYTES_MAX
                     + EtcdRecordCodec.FIELDS_BYTES_MAX
                     + record.keySizeBytes()
@@ -127,5 +128,9 @@ final class KeyHash {
         int work() {
             return Math.clamp(work, 0, Integer.MAX_VALUE);
         }
+    }
+
+    private static int pendingBytes() {
+        return FixedSizes.choose(PENDING_BYTES, 128);
     }
 }

@@ -1,5 +1,6 @@
 package dev.binnacle.store.mvcc;
 
+import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.Invariant;
 import java.util.Arrays;
 import java.util.Objects;
@@ -182,11 +183,10 @@ abstract sealed class KeyHistory implements KeyTree.Counted {
         private static final int ENTRY_WORDS = 2;
 
         private static final int PAGE_WORDS = 64;
-        private static final int PAGE_ENTRIES = (PAGE_WORDS - BASE_WORDS) / ENTRY_WORDS;
         private static final int GROWTH_WORDS = 8;
 
-        /** With its header, and with two places in the array of pages. */
-        private static final int PAGE_BYTES = PAGE_WORDS * Long.BYTES + 24;
+        /** The header of a page, and two places in the array of pages. */
+        private static final int PAGE_OVERHEAD_BYTES = 24;
 
         private static final int FULL_PAGES_BYTES = 48;
         private static final int OBJECT_BYTES = 56;
@@ -244,6 +244,14 @@ abstract sealed class KeyHistory implements KeyTree.Counted {
             return of(next, nextLease, nextFull, words, olderCount + 1);
         }
 
+        private static int pageWords() {
+            return FixedSizes.choose(PAGE_WORDS, 8);
+        }
+
+        private static int pageEntries() {
+            return (pageWords() - BASE_WORDS) / ENTRY_WORDS;
+        }
+
         private static int wordsFor(int usedCount) {
             return usedCount == BASE_WORDS + ENTRY_WORDS ? usedCount : (usedCount + GROWTH_WORDS - 1) & -GROWTH_WORDS;
         }
@@ -289,12 +297,12 @@ abstract sealed class KeyHistory implements KeyTree.Counted {
         }
 
         private long[] pageOf(int index) {
-            int page = (full.skippedCount + index) / PAGE_ENTRIES;
+            int page = (full.skippedCount + index) / pageEntries();
             return page < full.count ? full.pages[page] : Objects.requireNonNull(lastPage);
         }
 
         private int offsetOf(int index) {
-            return BASE_WORDS + ENTRY_WORDS * ((full.skippedCount + index) % PAGE_ENTRIES);
+            return BASE_WORDS + ENTRY_WORDS * ((full.skippedCount + index) % pageEntries());
         }
 
         @Override
@@ -315,7 +323,8 @@ abstract sealed class KeyHistory implements KeyTree.Counted {
         @Override
         long heapBytes() {
             long lastBytes = lastPage == null ? 0 : ARRAY_HEADER_BYTES + (long) Long.BYTES * lastPage.length;
-            long fullBytes = full.count == 0 ? 0 : FULL_PAGES_BYTES + (long) PAGE_BYTES * full.count;
+            long pageBytes = PAGE_OVERHEAD_BYTES + (long) Long.BYTES * pageWords();
+            long fullBytes = full.count == 0 ? 0 : FULL_PAGES_BYTES + pageBytes * full.count;
             return OBJECT_BYTES + lastBytes + fullBytes + (lease() == 0 ? 0 : LEASE_BYTES);
         }
 
@@ -331,10 +340,10 @@ abstract sealed class KeyHistory implements KeyTree.Counted {
                 return of(newest, lease(), FullPages.NONE, null, 0);
             }
             int keptCount = olderCount - first;
-            int firstPage = (full.skippedCount + first) / PAGE_ENTRIES;
+            int firstPage = (full.skippedCount + first) / pageEntries();
             if (firstPage < full.count) {
                 long[][] pages = Arrays.copyOfRange(full.pages, firstPage, full.count);
-                FullPages rest = new FullPages(pages, pages.length, (full.skippedCount + first) % PAGE_ENTRIES);
+                FullPages rest = new FullPages(pages, pages.length, (full.skippedCount + first) % pageEntries());
                 return of(newest, lease(), rest, lastPage, keptCount);
             }
             Change base = changeAt(first);

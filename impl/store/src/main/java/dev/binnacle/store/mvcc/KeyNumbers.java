@@ -1,5 +1,6 @@
 package dev.binnacle.store.mvcc;
 
+import dev.binnacle.store.FixedSizes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,12 +19,13 @@ final class KeyNumbers {
     private static final int INITIAL_CAPACITY = 64;
     private static final int SPREAD = 0x9E3779B9;
 
+    private final int probesMax = FixedSizes.choose(PROBES_MAX, 2);
     private final ToIntFunction<byte[]> hashFunction;
     private final List<byte[]> keys = new ArrayList<>();
     private final Map<byte[], Integer> overflow = new TreeMap<>(Arrays::compareUnsigned);
 
     /** The hash in the upper half, the number + 1 in the lower; 0 if empty. */
-    private long[] slots = new long[INITIAL_CAPACITY];
+    private long[] slots = new long[FixedSizes.choose(INITIAL_CAPACITY, 4)];
 
     KeyNumbers(ToIntFunction<byte[]> hashFunction) {
         this.hashFunction = hashFunction;
@@ -42,7 +44,7 @@ final class KeyNumbers {
     /** A new key gets the next number. */
     int numberOf(byte[] key) {
         int hash = hashFunction.applyAsInt(key) * SPREAD;
-        for (int probe = 0; probe < PROBES_MAX && slots[position(hash, probe)] != 0; probe++) {
+        for (int probe = 0; probe < probesMax && slots[position(hash, probe)] != 0; probe++) {
             long slot = slots[position(hash, probe)];
             if (hashIn(slot) == hash && Arrays.equals(keys.get(numberIn(slot)), key)) {
                 return numberIn(slot);
@@ -68,7 +70,7 @@ final class KeyNumbers {
     }
 
     private void insert(long slot) {
-        for (int probe = 0; probe < PROBES_MAX; probe++) {
+        for (int probe = 0; probe < probesMax; probe++) {
             int position = position(hashIn(slot), probe);
             if (slots[position] == 0) {
                 slots[position] = slot;

@@ -1,5 +1,6 @@
 package dev.binnacle.store.mvcc;
 
+import dev.binnacle.store.FixedSizes;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -64,7 +65,7 @@ final class KeySort {
     }
 
     private void refine(UnsortedRange range) {
-        if (range.to - range.from <= INSERTION_COUNT_MAX) {
+        if (range.to - range.from <= FixedSizes.choose(INSERTION_COUNT_MAX, 2)) {
             insertionSort(range);
             return;
         }

@@ -1,5 +1,6 @@
 package dev.binnacle.store.mvcc;
 
+import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.KeyRange;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,11 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeyTree<V extends KeyTree.Counted> {
     private static final int WIDTH_MAX = 32;
-    /**
-     * Nodes up to this size are merged with a neighbour. It is far below the size of a split node, which avoids
-     * alternating splits and merges.
-     */
-    private static final int WIDTH_MERGE = WIDTH_MAX / 4;
 
     /** A value that {@link #count} includes if {@code isCounted}. */
     interface Counted {
@@ -85,9 +81,9 @@ final class KeyTree<V extends KeyTree.Counted> {
 
     private List<Node> buildLevel(boolean isLeaf, byte[][] keys, Object[] contents) {
         List<Node> level = new ArrayList<>();
-        for (int first = 0; first < keys.length; first += WIDTH_MAX) {
-            Node node = new Node(edit, isLeaf, WIDTH_MAX);
-            node.count = Math.min(WIDTH_MAX, keys.length - first);
+        for (int first = 0; first < keys.length; first += widthMax()) {
+            Node node = new Node(edit, isLeaf, widthMax());
+            node.count = Math.min(widthMax(), keys.length - first);
             System.arraycopy(keys, first, node.keys, 0, node.count);
             System.arraycopy(contents, first, node.slots, 0, node.count);
             summarize(node);
@@ -199,8 +195,8 @@ final class KeyTree<V extends KeyTree.Counted> {
     void put(byte[] key, V value) {
         root = owned(root);
         insert(root, key, value);
-        if (root.count > WIDTH_MAX) {
-            Node grown = new Node(edit, false, WIDTH_MAX + 1);
+        if (root.count > widthMax()) {
+            Node grown = new Node(edit, false, widthMax() + 1);
             grown.insert(0, root.keys[0], root);
             summarize(grown);
             split(grown, 0, key);
@@ -256,7 +252,7 @@ final class KeyTree<V extends KeyTree.Counted> {
             int index = node.childIndex(key);
             Node child = ownedChild(node, index);
             change = insert(child, key, value);
-            if (child.count > WIDTH_MAX) {
+            if (child.count > widthMax()) {
                 split(node, index, key);
             }
         }
@@ -277,7 +273,7 @@ final class KeyTree<V extends KeyTree.Counted> {
             change = delete(child, key);
             if (child.count == 0) {
                 node.removeAt(index);
-            } else if (child.count <= WIDTH_MERGE) {
+            } else if (child.count <= mergedWidthMax()) {
                 mergeWithNeighbour(node, index);
             }
         }
@@ -293,7 +289,7 @@ final class KeyTree<V extends KeyTree.Counted> {
         Node left = parent.child(index);
         boolean isAscending = left.isLeaf && Arrays.equals(left.keys[left.count - 1], key);
         int at = isAscending ? left.count - 1 : left.count / 2;
-        Node right = new Node(edit, left.isLeaf, WIDTH_MAX + 1);
+        Node right = new Node(edit, left.isLeaf, widthMax() + 1);
         right.count = left.count - at;
         System.arraycopy(left.keys, at, right.keys, 0, right.count);
         System.arraycopy(left.slots, at, right.slots, 0, right.count);
@@ -311,7 +307,7 @@ final class KeyTree<V extends KeyTree.Counted> {
             return;
         }
         Node right = parent.child(leftIndex + 1);
-        if (parent.child(leftIndex).count + right.count > WIDTH_MAX / 2) {
+        if (parent.child(leftIndex).count + right.count > widthMax() / 2) {
             return;
         }
         Node left = ownedChild(parent, leftIndex);
@@ -478,11 +474,23 @@ final class KeyTree<V extends KeyTree.Counted> {
         /** Must precede every change of the keys. */
         void reserve(int width) {
             if (sharesKeys || width > keys.length) {
-                int capacity = Math.max(width, sharesKeys ? Math.min(width + 1, WIDTH_MAX + 1) : WIDTH_MAX + 1);
+                int capacity = Math.max(width, sharesKeys ? Math.min(width + 1, widthMax() + 1) : widthMax() + 1);
                 sharesKeys = false;
                 keys = Arrays.copyOf(keys, capacity);
                 slots = Arrays.copyOf(slots, capacity);
             }
         }
+    }
+
+    /**
+     * Nodes up to this size are merged with a neighbour. It is far below the size of a split node, which avoids
+     * alternating splits and merges.
+     */
+    private static int mergedWidthMax() {
+        return widthMax() / 4;
+    }
+
+    private static int widthMax() {
+        return FixedSizes.choose(WIDTH_MAX, 4);
     }
 }

@@ -1,5 +1,6 @@
 package dev.binnacle.store.mvcc;
 
+import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.RangeQuery.Projection;
@@ -86,7 +87,8 @@ final class RangeSelection implements KeyTree.Visitor<KeyHistory>, RowOrder.Valu
 
     private boolean hasSurplus() {
         long surplusCount = rows.size() - limit;
-        return surplusCount >= Math.max(limit, SURPLUS_COUNT_MIN) || (surplusCount > 0 && rows.size() >= rowCountMax);
+        return surplusCount >= Math.max(limit, FixedSizes.choose(SURPLUS_COUNT_MIN, 1))
+                || (surplusCount > 0 && rows.size() >= rowCountMax);
     }
 
     private long rankOf(KeyHistory.Change change) {

@@ -1,6 +1,7 @@
 package dev.binnacle.store.mvcc;
 
 import dev.binnacle.store.CompactedException;
+import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.StoredKeys;
@@ -164,11 +165,11 @@ final class RecordList implements StoredKeys {
     }
 
     private int batchCount(IntUnaryOperator rowOfPlace, int from, int to) {
-        int countMax = Math.min(to - from, BATCH_COUNT_MAX);
+        int countMax = Math.min(to - from, FixedSizes.choose(BATCH_COUNT_MAX, 3));
         long sizeBytes = 0;
         for (int count = 0; count < countMax; count++) {
             sizeBytes += messageSizeBytes(rowOfPlace.applyAsInt(from + count));
-            if (count > 0 && sizeBytes > BATCH_BYTES_MAX) {
+            if (count > 0 && sizeBytes > FixedSizes.choose(BATCH_BYTES_MAX, 64)) {
                 return count;
             }
         }

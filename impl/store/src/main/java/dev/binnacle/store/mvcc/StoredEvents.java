@@ -1,6 +1,7 @@
 package dev.binnacle.store.mvcc;
 
 import dev.binnacle.store.CompactedException;
+import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.StoredKeys;
 import dev.binnacle.store.storage.RecordHead;
 import java.util.ArrayList;
@@ -178,7 +179,7 @@ public final class StoredEvents {
     /** A full response ends just before the next revision with an event, so that it covers as much as it can. */
     private boolean tryIncludeEvent() {
         if (main != lastEventRevision) {
-            if (revisionCount == REVISION_COUNT_MAX || sizeBytes() >= sizeBytesMax) {
+            if (revisionCount == FixedSizes.choose(REVISION_COUNT_MAX, 3) || sizeBytes() >= sizeBytesMax) {
                 through = main - 1;
                 return false;
             }

@@ -1,6 +1,7 @@
 package dev.binnacle.store.watch;
 
 import dev.binnacle.store.Event;
+import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Result;
@@ -39,6 +40,7 @@ final class RecentValues {
     private static final int DATA_OFFSET = 16;
     private static final int SIZE_OFFSET = 20;
 
+    private final int chunkCountMax = FixedSizes.choose(CHUNK_COUNT_MAX, 2);
     private final int chunkBytes;
     private final LongSupplier nowNs;
     private final List<ValueChunk> chunks = new ArrayList<>(); // from the oldest; none is empty
@@ -49,7 +51,7 @@ final class RecentValues {
     private record TimedRevision(long revision, long atNs) {}
 
     RecentValues(long sizeBytesMax, LongSupplier nowNs) {
-        this.chunkBytes = Math.toIntExact(sizeBytesMax / CHUNK_COUNT_MAX);
+        this.chunkBytes = Math.toIntExact(sizeBytesMax / chunkCountMax);
         this.nowNs = nowNs;
     }
 
@@ -120,7 +122,7 @@ final class RecentValues {
     }
 
     private ByteBuffer nextBuffer() {
-        boolean reusesOldest = chunks.size() == CHUNK_COUNT_MAX
+        boolean reusesOldest = chunks.size() == chunkCountMax
                 || (!chunks.isEmpty() && chunks.get(0).isObsolete(nowNs.getAsLong()));
         return reusesOldest ? chunks.remove(0).buffer : ByteBuffer.allocateDirect(chunkBytes);
     }

@@ -1,5 +1,6 @@
 package dev.binnacle.store.watch;
 
+import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.auth.AuthState;
 import dev.binnacle.store.mvcc.View;
@@ -161,7 +162,8 @@ final class StreamState implements WatchHub.Stream {
 
     /** A closed stream loses its watchers in turns. Returns the work. */
     private int removeSomeWatchers() {
-        for (int count = 0; count < REMOVALS_PER_TURN && !watchers.isEmpty(); count++) {
+        int countMax = FixedSizes.choose(REMOVALS_PER_TURN, 1);
+        for (int count = 0; count < countMax && !watchers.isEmpty(); count++) {
             remove(watchers.values().iterator().next());
         }
         if (watchers.isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.binnacle.store.watch;
 
 import dev.binnacle.store.Event;
+import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.StoredKeys;
 import dev.binnacle.store.mvcc.EventFilter;
@@ -160,7 +161,7 @@ final class WatchHistory {
             return positions;
         }
         keptBytes += stored.sizeBytes();
-        while (!kept.isEmpty() && (keptBytes > heldBytesMax || kept.size() == KEPT_COUNT_MAX)) {
+        while (!kept.isEmpty() && (keptBytes > heldBytesMax || kept.size() == FixedSizes.choose(KEPT_COUNT_MAX, 2))) {
             keptBytes -= kept.removeLast().sizeBytes;
         }
         List<WatchedEvent> events = readEvents(stored, view);

@@ -2,6 +2,7 @@ package dev.binnacle.store.watch;
 
 import dev.binnacle.store.CompactedException;
 import dev.binnacle.store.Event;
+import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.Invariant;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.Turns;
@@ -46,6 +47,8 @@ public final class WatchHub {
     private static final int SENT_EVENTS_PER_WORK = 32;
     private static final long RECENT_BYTES_MAX = 64L << 20;
 
+    private final int searchVisitsMax = FixedSizes.choose(SEARCH_VISITS_MAX, 4);
+    private final int publishingWorkMax = FixedSizes.choose(PUBLISHING_WORK_MAX, WORK_PER_REVISION_MIN + 2);
     private final IntervalTree synced = new IntervalTree();
 
     /** The watchers that start after the next revision, by their start. */
@@ -148,7 +151,7 @@ public final class WatchHub {
                 view.revision() >= revision, "the view includes the published revision", view.revision(), revision);
         published = revision;
         heldBytes = 0;
-        publishingWork = Math.min(publishingWork, PUBLISHING_WORK_MAX - WORK_PER_REVISION_MIN);
+        publishingWork = Math.min(publishingWork, publishingWorkMax - WORK_PER_REVISION_MIN);
         for (Event event : events) {
             WatchedEvent withPrevious = addToGroups(event, view);
             // A watcher that is behind now may need this value as well.
@@ -174,7 +177,7 @@ public final class WatchHub {
         WatchedEvent plain = null;
         WatchedEvent withPrevious = null;
         for (WatcherGroup group : groupsOfEvent) {
-            if (++publishingWork > PUBLISHING_WORK_MAX || !hasMemory) {
+            if (++publishingWork > publishingWorkMax || !hasMemory) {
                 group.forEach(watcher -> place(watcher, published));
             } else if (group.filter.wants(event.isDelete()) && group.filter.wantsPrevious()) {
                 withPrevious = withPrevious != null ? withPrevious : hold(event, recentValues.previousOf(event, view));
@@ -208,7 +211,7 @@ public final class WatchHub {
         group.events = List.of();
         group.forEach(watcher -> {
             publishingWork += workOfSending(events.size());
-            if (publishingWork > PUBLISHING_WORK_MAX
+            if (publishingWork > publishingWorkMax
                     || !watcher.mayGet(published) // it is cancelled in its turn
                     || !watcher.stream.tryDeliver(
                             watcher, new WatchResponse.Events(watcher.watchId, published, events))) {
@@ -349,8 +352,8 @@ public final class WatchHub {
     void skipToNextEvent(Watcher watcher, View view) {
         if (watcher.isUnsynced() && view.revision() >= published) {
             StoredEvents.FirstEvent first = view.events(watcher.filter, watcher.nextRevision, published, 1)
-                    .findFirst(Math.max(SEARCH_VISITS_MIN, SEARCH_VISITS_MAX - searchVisitCount));
-            searchVisitCount = Math.min(SEARCH_VISITS_MAX, searchVisitCount + first.visitCount());
+                    .findFirst(Math.max(FixedSizes.choose(SEARCH_VISITS_MIN, 2), searchVisitsMax - searchVisitCount));
+            searchVisitCount = Math.min(searchVisitsMax, searchVisitCount + first.visitCount());
             place(watcher, first.revisionMin());
         }
     }

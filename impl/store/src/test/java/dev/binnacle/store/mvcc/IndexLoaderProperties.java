@@ -2,6 +2,7 @@ package dev.binnacle.store.mvcc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.store.AlsoWithTinySizes;
 import dev.binnacle.store.storage.RecordHead;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,8 +13,10 @@ import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** The parts that build the index at a start, compared with a {@link TreeMap}. */
+@AddLifecycleHook(AlsoWithTinySizes.class)
 class IndexLoaderProperties {
     private static final byte[] ALPHABET = {0, 1, 'a', (byte) 0x80, (byte) 0xff};
 

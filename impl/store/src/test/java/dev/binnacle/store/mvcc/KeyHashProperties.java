@@ -2,6 +2,7 @@ package dev.binnacle.store.mvcc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.store.AlsoWithTinySizes;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.storage.EtcdRecordCodec;
 import dev.binnacle.store.storage.LentRecord;
@@ -14,7 +15,9 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
+@AddLifecycleHook(AlsoWithTinySizes.class)
 class KeyHashProperties {
     @Property(tries = 200)
     void the_hash_is_the_checksum_of_all_records_wherever_its_parts_end(

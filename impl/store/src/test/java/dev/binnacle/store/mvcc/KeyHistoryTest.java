@@ -7,6 +7,7 @@ import dev.binnacle.store.mvcc.KeyHistory.Change;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,30 @@ class KeyHistoryTest {
                 assertThat(kept).isNull();
             } else {
                 assertSame(requireNonNull(kept), changes.subList(first, changes.size()));
+            }
+        }
+    }
+
+    @Test
+    void a_long_history_keeps_its_changes_through_any_two_compactions() {
+        int newest = 100;
+        KeyHistory whole = KeyHistory.startingWith(new KeyHistory.Change(1, 0, 1, 1, 1), 0);
+        for (int revision = 2; revision <= newest; revision++) {
+            whole = whole.put(revision, 0, 0, revision);
+        }
+
+        for (int first = 1; first < newest; first += 3) {
+            for (int second = first + 1; second <= newest; second += 2) {
+                KeyHistory once = Objects.requireNonNull(whole.compacted(first));
+                KeyHistory twice = Objects.requireNonNull(once.compacted(second));
+
+                assertThat(IntStream.range(0, twice.size())
+                                .mapToObj(twice::changeAt)
+                                .toList())
+                        .as("after compactions at %d and %d", first, second)
+                        .isEqualTo(IntStream.rangeClosed(second, newest)
+                                .mapToObj(revision -> new KeyHistory.Change(revision, 0, 1, revision, revision))
+                                .toList());
             }
         }
     }

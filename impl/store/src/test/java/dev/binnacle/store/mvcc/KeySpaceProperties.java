@@ -2,6 +2,7 @@ package dev.binnacle.store.mvcc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.store.AlsoWithTinySizes;
 import dev.binnacle.store.ApplyResult;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.MvccKeyValue;
@@ -25,8 +26,10 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.Tuple;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** Compares the key space with its model after random commands, compaction steps, flushes, restarts and crashes. */
+@AddLifecycleHook(AlsoWithTinySizes.class)
 class KeySpaceProperties {
     private static final RequestValidator VALIDATOR = new RequestValidator(128);
 

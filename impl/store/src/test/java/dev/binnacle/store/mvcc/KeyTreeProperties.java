@@ -2,6 +2,7 @@ package dev.binnacle.store.mvcc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.store.AlsoWithTinySizes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,9 +12,11 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 import org.junit.jupiter.api.Test;
 
 /** Compares the tree with a {@link TreeMap}: contents, order, counts, and the immutability of copies. */
+@AddLifecycleHook(AlsoWithTinySizes.class)
 class KeyTreeProperties {
 
     private record Value(int number) implements KeyTree.Counted {

@@ -2,6 +2,7 @@ package dev.binnacle.store.mvcc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.store.AlsoWithTinySizes;
 import dev.binnacle.store.TestCommands;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -12,7 +13,9 @@ import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
+@AddLifecycleHook(AlsoWithTinySizes.class)
 class RowOrderProperties {
     private static LongColumn ranks(int count) {
         LongColumn ranks = new LongColumn();

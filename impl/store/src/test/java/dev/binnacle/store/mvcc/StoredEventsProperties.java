@@ -4,6 +4,7 @@ import static dev.binnacle.store.TestCommands.bytes;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.store.AlsoWithTinySizes;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.MvccKeyValue;
 import dev.binnacle.store.StoredKeys;
@@ -21,6 +22,7 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 import org.jspecify.annotations.Nullable;
 
 /** {@link StoredEvents} against a list of all changes. Small limits make it scan, and large ones merge. */
@@ -134,6 +136,7 @@ class StoredEventsProperties {
     }
 
     @Property(tries = 200)
+    @AddLifecycleHook(AlsoWithTinySizes.class)
     void each_response_has_exactly_the_events_of_its_revisions_and_knows_their_size(@ForAll long seed) {
         Random random = new Random(seed);
         Watch watch = new Watch(random);
@@ -167,6 +170,7 @@ class StoredEventsProperties {
     }
 
     @Property(tries = 200)
+    @AddLifecycleHook(AlsoWithTinySizes.class)
     void a_search_finds_the_first_event_or_gives_up_at_one_visit_too_many(@ForAll long seed) {
         Watch watch = new Watch(new Random(seed));
         StoredEvents events = watch.store.view().events(watch.filter, watch.from, watch.through, 1);

@@ -2,6 +2,7 @@ package dev.binnacle.store.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.store.AlsoWithTinySizes;
 import dev.binnacle.store.ApplyResult;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.ValueFormatter;
@@ -21,11 +22,13 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.RandomDistribution;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /**
  * Random walks over few kinds of step, with two keys, one lease and one stream of watches. With so little choice, the
  * steps meet on the same key far more often than in the other properties, whose commands are of every shape.
  */
+@AddLifecycleHook(AlsoWithTinySizes.class)
 class SmallAlphabetProperties {
     private static final byte[] A = {'a'};
     private static final byte[] B = {'b'};

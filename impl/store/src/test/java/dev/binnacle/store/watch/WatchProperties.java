@@ -2,6 +2,7 @@ package dev.binnacle.store.watch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.store.AlsoWithTinySizes;
 import dev.binnacle.store.ApplyResult;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.TestCommands;
@@ -23,8 +24,10 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.Tuple;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** Verifies the delivery guarantees of watches with random writes, slow clients, compactions, creates and cancels. */
+@AddLifecycleHook(AlsoWithTinySizes.class)
 class WatchProperties {
     private static final RequestValidator VALIDATOR = new RequestValidator(128);
     private static final int STREAMS = 2;

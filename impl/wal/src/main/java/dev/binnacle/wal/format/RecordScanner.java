@@ -21,7 +21,7 @@ public final class RecordScanner implements Closeable {
     private final WalStorage.StorageFile file;
     private final RecordCodec codec;
     private final RecordHeader header = new RecordHeader();
-    private byte[] buffer = new byte[CHUNK_BYTES];
+    private byte[] buffer = new byte[BufferSizes.choose(CHUNK_BYTES, 64)];
     private long bufferOffset; // file offset of the buffer's first byte; a multiple of four
     private int position; // in the buffer: next byte to examine
     private int limit; // in the buffer: end of the bytes read

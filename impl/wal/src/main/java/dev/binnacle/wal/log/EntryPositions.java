@@ -1,5 +1,6 @@
 package dev.binnacle.wal.log;
 
+import dev.binnacle.wal.format.BufferSizes;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * thread may read those of entries that are not replaced any more.
  */
 final class EntryPositions {
-    private static final long RUN_BYTES = 64 << 10;
+    private static final int RUN_BYTES = 64 << 10;
 
+    private final int runBytes = BufferSizes.choose(RUN_BYTES, 128);
     private final ConcurrentSkipListMap<Long, EntryPosition> runs = new ConcurrentSkipListMap<>(); // by first index
     private long lastIndex;
     private EntryPosition lastRun = new EntryPosition(0, 0);
@@ -29,7 +31,7 @@ final class EntryPositions {
     /** The entry was written at this position, and replaces all entries from its index on. */
     void add(long index, long segment, long offset) {
         boolean isInLastRun =
-                index == lastIndex + 1 && segment == lastRun.segment() && offset - lastRun.offset() < RUN_BYTES;
+                index == lastIndex + 1 && segment == lastRun.segment() && offset - lastRun.offset() < runBytes;
         lastIndex = index;
         if (!isInLastRun) {
             runs.tailMap(index).clear();

@@ -1,6 +1,7 @@
 package dev.binnacle.wal.log;
 
 import dev.binnacle.raft.Invariant;
+import dev.binnacle.wal.format.BufferSizes;
 import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.RecordHeader;
 import dev.binnacle.wal.format.RecordKind;
@@ -276,7 +277,7 @@ final class LogRecovery {
      * second force would not write them.
      */
     private void makeDurable(Path path, long fromOffset, long toOffset) throws IOException {
-        ByteBuffer chunk = ByteBuffer.allocate(REWRITE_CHUNK_BYTES);
+        ByteBuffer chunk = ByteBuffer.allocate(BufferSizes.choose(REWRITE_CHUNK_BYTES, 100));
         try (WalStorage.StorageFile file = storage.open(path)) {
             long offset = fromOffset;
             while (offset < toOffset) {

@@ -1,5 +1,6 @@
 package dev.binnacle.wal.log;
 
+import dev.binnacle.wal.format.BufferSizes;
 import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.WalStorage;
 import dev.binnacle.wal.log.SpareFiles.SpareFile;
@@ -79,7 +80,7 @@ public final class PreallocatedFile implements Closeable {
 
     private void writeZeros(long from, long to) throws IOException {
         needsWholeForce = true;
-        int bytesMax = Math.min(WRITE_BYTES, zeros.capacity());
+        int bytesMax = Math.min(BufferSizes.choose(WRITE_BYTES, 1000), zeros.capacity());
         for (long offset = from; offset < to; offset += bytesMax) {
             file.write(zeros.clear().limit((int) Math.min(bytesMax, to - offset)), offset);
         }

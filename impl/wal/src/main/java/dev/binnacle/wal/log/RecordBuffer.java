@@ -1,6 +1,7 @@
 package dev.binnacle.wal.log;
 
 import dev.binnacle.raft.Invariant;
+import dev.binnacle.wal.format.BufferSizes;
 import dev.binnacle.wal.format.LogDamagedException;
 import dev.binnacle.wal.format.RecordCodec;
 import dev.binnacle.wal.format.RecordHeader;
@@ -31,7 +32,7 @@ public final class RecordBuffer {
 
     public RecordBuffer(WalConfig config, WalStorage storage) {
         this.storage = storage;
-        this.capacityBytes = Math.min(BUFFER_BYTES_MAX, config.blockBytes());
+        this.capacityBytes = Math.min(BufferSizes.choose(BUFFER_BYTES_MAX, 128), config.blockBytes());
         this.buffer = ByteBuffer.allocateDirect(capacityBytes + ZEROS.length);
         this.zeros = ByteBuffer.allocateDirect(config.preallocationBytes());
     }

@@ -9,8 +9,10 @@ import java.nio.file.Path;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** Runs random operations on both logs and compares them with a model and with each other. */
+@AddLifecycleHook(AlsoWithTinySizes.class)
 class LogProperties {
     private static final int STEPS = 60;
     private static final WalIdentity IDENTITY = new WalIdentity(0xc1, 0xa1);

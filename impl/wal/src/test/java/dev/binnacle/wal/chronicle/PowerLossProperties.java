@@ -11,8 +11,10 @@ import java.nio.file.Path;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.lifecycle.AddLifecycleHook;
 
 /** After a power loss, the log contains everything that was forced and nothing that was never appended. */
+@AddLifecycleHook(AlsoWithTinySizes.class)
 class PowerLossProperties {
     private static final int POWER_LOSSES = 6;
     private static final int STEPS_MAX = 12;
