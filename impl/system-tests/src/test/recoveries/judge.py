@@ -74,8 +74,8 @@ class Judge:
         holders = [machine for machine in self.started if self.is_newest(self.disks[machine].holds)]
         for machine, data in reads.items():
             if holders and not self.is_newest(data):
-                newest = self.disks[holders[0]].holds
-                yield f"stale read: m{machine} serves {sorted(data)}, but m{holders[0]} was started with {sorted(newest)}"
+                newest = sorted(self.disks[holders[0]].holds)
+                yield f"stale read: m{machine} serves {sorted(data)}, but m{holders[0]} was started with {newest}"
 
     def silent_watch(self, machine: Machine, watched: Writes, reads: Reads) -> Iterator[str]:
         if missed := reads.get(machine, frozenset()) - watched:

@@ -121,18 +121,17 @@ class Machines:
             return probe.connect_ex(("127.0.0.1", client_port(machine))) == 0
 
     def idle_seconds(self) -> float:
-        """The clock of all waits. It almost stands still while members compute, or queue for a processor."""
-        busy_ns = 0
+        """The clock of all waits. It almost stands still while a member computes or queues for a processor."""
+        busiest_ns = 0
         for process in self.processes.values():
             for file in Path(f"/proc/{process.pid}/task").glob("*/schedstat"):
                 with suppress(FileNotFoundError, ProcessLookupError):  # the thread has ended
                     running_ns, queueing_ns, _ = map(int, file.read_text().split())
-                    busy_ns += max(0, running_ns + queueing_ns - self.busy_ns_by_thread.get(file, 0))
+                    busiest_ns = max(busiest_ns, running_ns + queueing_ns - self.busy_ns_by_thread.get(file, 0))
                     self.busy_ns_by_thread[file] = running_ns + queueing_ns
         elapsed = time.monotonic() - self.measured_at
         self.measured_at += elapsed
-        busy_seconds_per_member = busy_ns / 1e9 / max(1, len(self.processes))
-        self.idle_seconds_so_far += max(elapsed - busy_seconds_per_member, elapsed * LEAST_SHARE_OF_WALL_TIME)
+        self.idle_seconds_so_far += max(elapsed - busiest_ns / 1e9, elapsed * LEAST_SHARE_OF_WALL_TIME)
         return self.idle_seconds_so_far
 
     def spawn(self, log: str, *command: str | Path) -> subprocess.Popen[bytes]:

@@ -47,7 +47,7 @@ def compare(outcome: Outcome, on_etcd: Outcome) -> tuple[list[str], list[str]]:
     for step, situation in outcome.unserved.items():
         if step not in on_etcd.unserved:
             if wait := next((wait for wait in ALLOWED_WAITS if wait.applies(situation)), None):
-                waits.append(f"step {step} may wait: {wait.situation}")
+                waits.append(f"step {step} may wait, as {wait.situation}; {wait.prevented_loss}")
             else:
                 faults.append(f"step {step}, no service: etcd serves the newest data, and this store does not")
     return faults, waits

@@ -140,7 +140,8 @@ class Play:
     def try_snapshots(self) -> None:
         """As a nightly job on each machine does."""
         for machine in self.living():
-            self.snapshot(machine, "nightly.db", SNAPSHOT_SECONDS)
+            if self.judge.disks[machine].shown:  # otherwise its snapshot cannot lack anything
+                self.snapshot(machine, "nightly.db", SNAPSHOT_SECONDS)
 
     def snapshot(self, machine: Machine, name: str, seconds: float) -> Writes | None:
         saving = self.machines.begin_snapshot(machine, self.folder / name)
