@@ -13,7 +13,7 @@ type Reads = Mapping[Machine, Writes]  # of the members that answer
 class Disk:
     """What can be known of a data dir without a look into it."""
 
-    origin: Step | None = None  # the `empty` or `restore` that has made it
+    origin: Step | None = None  # the last `empty`, `restore`, force or rescue
     holds: Writes = frozenset()  # its data, when that was last seen to be the newest
     shown: Writes = frozenset()  # what its machine has last shown to a client
 
@@ -22,6 +22,7 @@ class Disk:
 class Situation:
     started: Mapping[Machine, Step]  # also those members that have exited on their own
     disks: Mapping[Machine, Disk]
+    given_up_by_force: Writes
 
 
 class Judge:
@@ -32,13 +33,17 @@ class Judge:
         self.disks = dict.fromkeys(MACHINES, Disk())
         self.former_disks: dict[Machine, Disk] = {}
         self.saved: Writes = frozenset()
+        self.given_up_by_force: Writes = frozenset()
 
     def note_step(self, step: Step) -> None:
+        is_forced = "force" in step.options or "rescue" in step.options
         for machine in step.machines:
             disk = self.disks[machine]
             match step.verb:
                 case "start":
                     self.started[machine] = step
+                    if is_forced:
+                        self.disks[machine] = replace(disk, origin=step)
                 case "stop" | "kill":
                     del self.started[machine]
                 case "empty":
@@ -47,8 +52,10 @@ class Judge:
                     self.former_disks[machine], self.disks[machine] = disk, Disk(step, self.saved, self.saved)
                 case "back":
                     self.disks[machine] = self.former_disks.pop(machine)
+            if "force" in step.options:
+                self.given_up_by_force |= frozenset().union(*self.choices) - disk.holds
             leaves_newest_data = step.verb == "back" and self.is_newest(disk.holds)
-            is_order = leaves_newest_data or step.verb == "restore" or {"force", "rescue"} & set(step.options)
+            is_order = leaves_newest_data or step.verb == "restore" or is_forced
             if is_order and self.disks[machine].holds:
                 self.choices.append(self.disks[machine].holds)
 
@@ -64,7 +71,7 @@ class Judge:
             self.disks[machine] = replace(disk, shown=data, holds=data if self.is_newest(data) else disk.holds)
 
     def situation(self) -> Situation:
-        return Situation(dict(self.started), dict(self.disks))
+        return Situation(dict(self.started), dict(self.disks), self.given_up_by_force)
 
     def is_newest(self, data: Writes) -> bool:
         return any(choice <= data for choice in self.choices)

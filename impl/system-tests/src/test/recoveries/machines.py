@@ -13,7 +13,7 @@ from pathlib import Path
 from steps import MACHINES, Machine
 
 COMMAND_SECONDS_MAX = 300
-LEAST_SHARE_OF_WALL_TIME = 0.1
+LEAST_SHARE_OF_WALL_TIME = 0.25
 WITH_THIS_THREAD = ("setpriv", "--pdeathsig", "KILL")  # no process outlives the suite, however that ends
 
 
@@ -121,7 +121,7 @@ class Machines:
             return probe.connect_ex(("127.0.0.1", client_port(machine))) == 0
 
     def idle_seconds(self) -> float:
-        """The clock of all waits. It almost stands still while a member computes or queues for a processor."""
+        """The clock of all waits. It slows down while a member computes or queues for a processor."""
         busiest_ns = 0
         for process in self.processes.values():
             for file in Path(f"/proc/{process.pid}/task").glob("*/schedstat"):

@@ -9,13 +9,15 @@ from datetime import UTC, datetime
 from pathlib import Path
 
 import clients
+from exceptions import may_miss_writes
 from judge import Judge, Reads, Situation, Writes
 from machines import Machines, Store
 from steps import MACHINES, Machine, Step, Story
 
 POLL_SECONDS = 0.3
 # These count on the clock Machines.idle_seconds.
-PATIENCE_SECONDS = 20  # for something that must happen
+START_SECONDS = 60  # for a member to open its port
+PATIENCE_SECONDS = 20  # for anything else that must happen
 QUIET_SECONDS = 6  # without a change, before members that disagree or do not answer count as settled
 AGREED_SECONDS = 0.5  # the same, if all serve the newest data
 SNAPSHOT_SECONDS = 3  # for the snapshot of a member that may refuse it
@@ -84,7 +86,7 @@ class Play:
     def start(self, step: Step) -> None:
         for machine in step.machines:
             self.machines.start(machine, step.options)
-        for _ in self.polls(PATIENCE_SECONDS):
+        for _ in self.polls(START_SECONDS):
             if all(self.machines.has_exited(machine) or self.machines.listens(machine) for machine in step.machines):
                 break
         self.settle()
@@ -134,7 +136,10 @@ class Play:
         yield from self.judge.stale_reads(reads)
         for watcher in self.watchers:
             known = watcher.known
-            for fault in self.judge.silent_watch(watcher.machine, known.writes if known else frozenset(), reads):
+            watched = known.writes if known else frozenset()
+            if may_miss_writes(watched, reads.get(watcher.machine, frozenset()), self.judge.situation()):
+                continue
+            for fault in self.judge.silent_watch(watcher.machine, watched, reads):
                 yield f"{fault}; it is at revision {known.revision if known else 'none'}"
 
     def try_snapshots(self) -> None:

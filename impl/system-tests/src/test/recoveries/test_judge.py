@@ -3,10 +3,11 @@
 import unittest
 
 import generator
+from exceptions import may_miss_writes
 from judge import Judge
 from main import compare, fixed_stories
 from play import Outcome
-from steps import Story
+from steps import Step, Story
 
 NOTHING, FIRST, BOTH = frozenset[int](), frozenset({1}), frozenset({1, 2})
 
@@ -62,6 +63,17 @@ class JudgeTest(unittest.TestCase):
         self.assertTrue(list(Judge().silent_watch(1, FIRST, {1: BOTH})))
         self.assertFalse(list(Judge().silent_watch(1, FIRST, {2: BOTH})))
 
+    def test_only_a_force_that_gives_up_what_a_watcher_has_seen_excuses_its_silence(self) -> None:
+        for order, watched, is_excused in (
+            ("force", BOTH | {3}, True),
+            ("force", BOTH, False),
+            ("rescue", BOTH | {3}, False),
+        ):
+            judge = after("stop 3")
+            judge.note_write(1, 3)
+            judge.note_step(Step("start", (3,), (order,)))
+            self.assertEqual(may_miss_writes(watched, BOTH | {4}, judge.situation()), is_excused)
+
     def test_an_emptied_member_must_not_save_less_than_it_had_shown(self) -> None:
         judge = after("kill 123; empty 1; start 1")
         self.assertTrue(list(judge.poor_snapshot(1, NOTHING)))
@@ -71,6 +83,16 @@ class JudgeTest(unittest.TestCase):
         waiting = Outcome(unserved={4: after("stop 1; start 1").situation()})
         self.assertTrue(compare(waiting, on_etcd=Outcome())[0])
         self.assertFalse(compare(waiting, on_etcd=waiting)[0])
+
+    def test_a_lost_majority_may_wait_only_until_an_order_comes(self) -> None:
+        for steps, may_wait in (
+            ("start 123", True),
+            ("start 1 force; start 23", False),
+            ("restore 1; start 123", False),
+        ):
+            waiting = Outcome(unserved={4: after(f"stop 123; empty 23; {steps}").situation()})
+            faults, _ = compare(waiting, on_etcd=Outcome())
+            self.assertEqual(not faults, may_wait, steps)
 
     def test_every_story_takes_only_possible_steps(self) -> None:
         for story in [*fixed_stories().values(), *map(generator.draw, range(300))]:
