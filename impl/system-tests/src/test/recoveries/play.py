@@ -20,7 +20,7 @@ START_SECONDS = 60  # for a member to open its port
 PATIENCE_SECONDS = 20  # for anything else that must happen
 QUIET_SECONDS = 6  # without a change, before members that disagree or do not answer count as settled
 AGREED_SECONDS = 0.5  # the same, if all serve the newest data
-SNAPSHOT_SECONDS = 3  # for the snapshot of a member that may refuse it
+SNAPSHOT_SECONDS = 10  # for the snapshot of a member that may refuse it
 
 
 @dataclass
