@@ -25,20 +25,29 @@ final class CheckerTraining {
                     .sorted()
                     .forEach(command::add);
         }
-        Path reports = Files.createTempDirectory("binnacle-training");
+        Path scratch = Files.createTempDirectory("binnacle-training");
+        Path classes = scratch.resolve("classes");
         try {
-            ProcessBuilder check = ManagedProcess.builderOf(command).redirectErrorStream(true);
-            // The profiles of small histories would say nothing about large ones.
-            String options = "-XX:AOTCacheOutput=" + cache + " -XX:-AOTRecordTraining -Djava.io.tmpdir=" + reports;
-            check.environment().put("BINNACLE_JAVA_OPTS", options);
-            Process process = check.start();
-            String output = process.inputReader().readAllAsString();
-            process.waitFor(); // the exit code is the verdict
+            String output = run(command, "-XX:DumpLoadedClassList=" + classes + " -Djava.io.tmpdir=" + scratch);
+            // Not -XX:AOTCacheOutput: JDK 25.0.3 would use that cache even after a jar has changed (JDK-8377932).
+            output += run(
+                    command.subList(0, 2),
+                    "-Xshare:dump -XX:+AOTClassLinking -XX:SharedClassListFile=" + classes + " -XX:SharedArchiveFile="
+                            + cache);
             if (!Files.exists(cache)) {
                 throw new IOException("the checker created no AOT cache: " + output);
             }
         } finally {
-            Directories.delete(reports);
+            Directories.delete(scratch);
         }
+    }
+
+    private static String run(List<String> command, String javaOptions) throws IOException, InterruptedException {
+        ProcessBuilder builder = ManagedProcess.builderOf(command).redirectErrorStream(true);
+        builder.environment().put("BINNACLE_JAVA_OPTS", javaOptions);
+        Process process = builder.start();
+        String output = process.inputReader().readAllAsString();
+        process.waitFor(); // the exit code is the verdict
+        return output;
     }
 }
