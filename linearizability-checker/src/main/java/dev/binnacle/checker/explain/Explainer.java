@@ -78,7 +78,8 @@ public final class Explainer<S> {
         int[] operations = split.operations(violation.part());
         Optional<Decision> decision = operations.length <= SEARCHED_COLLECTION_MAX
                 ? Optional.empty()
-                : Monitors.decide(result.history(), split.specification(), operations, split.events(violation.part()));
+                : Monitors.decide(
+                        result.history(), split.specification(), operations, split.events(violation.part()), time);
         return decision.orElse(null) instanceof Decision.Refutation refutation
                 ? RefutationText.explain(result.history(), refutation)
                 : new Explainer<>(result, violation, time).explain();

@@ -67,6 +67,7 @@ final class RefutationText {
             case NEVER_INSERTED -> "nobody has " + inserted + " that element";
             case REMOVED_TWICE -> "that element was " + inserted + " once, and another call has received it too";
             case REMOVED_BEFORE_INSERTED -> "it returned before that element was " + inserted;
+            case NO_COPY_LEFT -> "that value has left more often than it was " + inserted + " until then";
             case NOT_EMPTY -> "the " + (isStack ? "stack" : "queue") + " had an element all the time";
             case OUT_OF_ORDER ->
                 isStack

@@ -25,6 +25,8 @@ public sealed interface Decision {
         NEVER_INSERTED,
         REMOVED_TWICE,
         REMOVED_BEFORE_INSERTED,
+        /** Its value was inserted several times, and had left as often. */
+        NO_COPY_LEFT,
         /** It found no element, although there was always one. */
         NOT_EMPTY,
         /** Another element had to leave first. */

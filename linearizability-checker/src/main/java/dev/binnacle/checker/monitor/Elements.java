@@ -8,8 +8,10 @@ import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +20,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unique elements of a queue or stack, each named by the call that inserts it. An insertion without a response
+ * The elements of a queue or stack, each named by the call that inserts it. Values that are inserted more than once
+ * are left out, until {@link #with} says which call has received which copy. An insertion without a response
  * counts only if its element was received: otherwise it need not have happened, and it could explain nothing.
  */
 final class Elements {
@@ -40,7 +43,7 @@ final class Elements {
     private final int[] receiver; // by element: the call that returned it
     private final int[] received; // by call: the element that it returned
     private final int[] remover; // by element: its receiver, or the removal without a response that is given to it
-    private boolean hasRepeats;
+    private final Map<Object, Copies> repeated = new LinkedHashMap<>();
     private Decision.@Nullable Refutation misuse;
 
     Elements(History history, Calls calls) {
@@ -71,34 +74,71 @@ final class Elements {
         this.unanswered = withoutResponse.build().toArray();
         this.remover = receiver.clone();
         this.all = IntStream.range(0, size)
-                .filter(call -> receiver[call] != NONE || isUniqueAndAcknowledged(call, byValue))
+                .filter(call -> receiver[call] != NONE || isUniqueAndAcknowledged(call))
                 .toArray();
+    }
+
+    private Elements(Elements unique, List<Copies.Matching> matchings) {
+        this.history = unique.history;
+        this.calls = unique.calls;
+        this.empties = unique.empties;
+        this.unanswered = unique.unanswered;
+        this.receiver = unique.receiver.clone();
+        this.received = unique.received.clone();
+        BitSet present = new BitSet(receiver.length);
+        IntStream.of(unique.all).forEach(present::set);
+        for (Copies.Matching matching : matchings) {
+            for (int index = 0; index < matching.sources().size(); index++) {
+                int element = matching.sources().get(index);
+                receiver[element] = matching.copies().removals.get(index);
+                received[receiver[element]] = element;
+            }
+            matching.copies().insertions.stream()
+                    .filter(element -> isReceived(element) || calls.last[element] < calls.never)
+                    .forEach(present::set);
+        }
+        this.remover = receiver.clone();
+        this.all = present.stream().toArray();
+    }
+
+    /** Returns these elements, and the copies of some repeated values as elements of their own. */
+    Elements with(List<Copies.Matching> matchings) {
+        return new Elements(this, matchings);
     }
 
     private Map<Object, Integer> findInsertions() {
         Map<Object, Integer> byValue = HashMap.newHashMap(calls.operations.length / 2);
         for (int call = 0; call < calls.operations.length; call++) {
             Shape shape = shape(call);
-            if (inserts(shape) && byValue.put(Values.canonical(shape.argument()), call) != null) {
+            Integer earlier = inserts(shape) ? byValue.put(Values.canonical(shape.argument()), call) : null;
+            if (earlier != null) {
                 byValue.put(Values.canonical(shape.argument()), REPEATED);
-                hasRepeats = true;
+                copiesOf(shape.argument())
+                        .insertions
+                        .addAll(earlier == REPEATED ? List.of(call) : List.of(earlier, call));
             }
         }
         return byValue;
     }
 
-    private boolean isUniqueAndAcknowledged(int call, Map<Object, Integer> byValue) {
+    private Copies copiesOf(Object value) {
+        return repeated.computeIfAbsent(Values.canonical(value), _ -> new Copies(calls));
+    }
+
+    private boolean isUniqueAndAcknowledged(int call) {
         return inserts(shape(call))
                 && calls.last[call] < calls.never
-                && byValue.getOrDefault(Values.canonical(shape(call).argument()), NONE) == call;
+                && !repeated.containsKey(Values.canonical(shape(call).argument()));
     }
 
     private void receive(int call, int element) {
         if (element == NONE) {
             noteMisuse(Flaw.NEVER_INSERTED, call, List.of());
-        } else if (element != REPEATED && receiver[element] != NONE) {
+        } else if (element == REPEATED) {
+            copiesOf(shape(call).result()).removals.add(call);
+        } else if (receiver[element] != NONE) {
             noteMisuse(Flaw.REMOVED_TWICE, call, List.of(element));
-        } else if (element != REPEATED) {
+        } else {
             receiver[element] = call;
             received[call] = element;
             if (calls.last[call] < calls.first[element]) {
@@ -126,9 +166,9 @@ final class Elements {
         return Optional.ofNullable(misuse);
     }
 
-    /** Whether a value is inserted more than once. All its calls are left out. */
-    boolean hasRepeats() {
-        return hasRepeats;
+    /** The values that are inserted more than once. */
+    List<Copies> repeated() {
+        return List.copyOf(repeated.values());
     }
 
     boolean foundEmpty(int call) {

@@ -5,6 +5,7 @@ import dev.binnacle.checker.model.FifoQueue;
 import dev.binnacle.checker.model.LifoStack;
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.checker.model.UnorderedQueue;
+import dev.binnacle.checker.search.Budget;
 import dev.binnacle.history.History;
 import java.util.Optional;
 
@@ -24,22 +25,32 @@ public final class Monitors {
     /**
      * Decides one part of a history. Returns empty if that needs a search.
      *
-     * <p>An order stays legal without all calls of one element. So a violation among the unique elements counts, also
-     * if others are inserted more than once.
-     *
      * @param operations those of the part that have an action, in the order of their calls
      * @param events their calls and returns, with the operations numbered within the part
+     * @param budget limits the attempts with values that are inserted more than once
      */
-    public static Optional<Decision> decide(History history, Specification<?> model, int[] operations, int[] events) {
+    public static Optional<Decision> decide(
+            History history, Specification<?> model, int[] operations, int[] events, Budget budget) {
         if (!existFor(model) || !DrainedQueue.hasWholeDrains(history, operations)) {
             return Optional.empty();
         }
         Specification<?> kind = withoutDrains(model);
         Elements elements = new Elements(history, new Calls(operations, events));
-        Optional<Decision> decision = elements.findMisuse()
-                .or(() -> kind instanceof LifoStack
-                        ? new StackMonitor(elements).decide()
-                        : Optional.of(new QueueMonitor(elements, kind instanceof FifoQueue).decide()));
-        return decision.filter(found -> found instanceof Decision.Refutation || !elements.hasRepeats());
+        Optional<Decision> misuse = elements.findMisuse()
+                .or(() -> elements.repeated().stream()
+                        .flatMap(copies -> copies.findSurplus().stream())
+                        .findFirst());
+        if (misuse.isPresent()) {
+            return misuse;
+        }
+        return elements.repeated().isEmpty()
+                ? monitor(kind, elements)
+                : new CopyMatcher(elements, kind instanceof LifoStack, each -> monitor(kind, each), budget).decide();
+    }
+
+    private static Optional<Decision> monitor(Specification<?> kind, Elements elements) {
+        return kind instanceof LifoStack
+                ? new StackMonitor(elements).decide()
+                : Optional.of(new QueueMonitor(elements, kind instanceof FifoQueue).decide());
     }
 }

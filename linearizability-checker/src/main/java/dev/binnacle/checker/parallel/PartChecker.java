@@ -34,7 +34,7 @@ final class PartChecker {
 
     PartVerdict check(int partIndex, Budget budget) {
         Optional<PartVerdict> ofCollection = reductions.greedyPass
-                ? monitor(partIndex).or(() -> SetCheck.check(split, partIndex, budget))
+                ? monitor(partIndex, budget).or(() -> SetCheck.check(split, partIndex, budget))
                 : Optional.empty();
         if (ofCollection.isPresent()) {
             progress.advance(split.eventCount(partIndex));
@@ -63,9 +63,9 @@ final class PartChecker {
         return new PartVerdict.Undecided(partIndex, undecided.cause(), reached);
     }
 
-    private Optional<PartVerdict> monitor(int part) {
+    private Optional<PartVerdict> monitor(int part, Budget budget) {
         History history = split.compiledHistory().history();
-        return Monitors.decide(history, split.specification(), split.operations(part), split.events(part))
+        return Monitors.decide(history, split.specification(), split.operations(part), split.events(part), budget)
                 .map(decision -> switch (decision) {
                     case Decision.Order order -> new PartVerdict.Linearizable(part, order.operations());
                     case Decision.Refutation refutation -> new PartVerdict.Violation(part, refutation.failing());

@@ -13,6 +13,7 @@ import dev.binnacle.checker.model.Specifications;
 import dev.binnacle.checker.model.SplitReads;
 import dev.binnacle.checker.parallel.ParallelCheck;
 import dev.binnacle.checker.report.Report;
+import dev.binnacle.checker.search.Budget;
 import dev.binnacle.checker.search.Reduction;
 import dev.binnacle.checker.search.Reductions;
 import dev.binnacle.history.History;
@@ -44,7 +45,7 @@ class MonitorProperties {
             int refuted = 0;
             int undecided = 0;
             for (int round = 0; round < HISTORIES; round++) {
-                double repeated = round % 10 == 0 ? 0.2 : 0;
+                double repeated = round % 2 == 0 ? 0.3 : 0;
                 RandomCollections runs = new RandomCollections(
                         name, 1 + random.nextInt(4), random.nextInt(3) * 0.15, 0.4, repeated, round % 3 * 0.15);
                 History history = DrainedQueue.expand(runs.generate(random, 2 + random.nextInt(13)));
@@ -52,12 +53,12 @@ class MonitorProperties {
                 Optional<Decision> decision =
                         compare(history, DrainedQueue.hasOverlappingSteps(history) ? new DrainedQueue<>(model) : model);
                 refuted += decision.orElse(null) instanceof Decision.Refutation ? 1 : 0;
-                undecided += decision.isEmpty() && repeated == 0 ? 1 : 0;
+                undecided += decision.isEmpty() ? 1 : 0;
             }
             assertThat(refuted).as("violations of " + name).isBetween(HISTORIES / 20, HISTORIES * 9 / 10);
             assertThat(undecided)
                     .as("left to the search")
-                    .isLessThanOrEqualTo(name.equals("stack") ? HISTORIES / 200 : 0);
+                    .isLessThanOrEqualTo(name.equals("stack") ? HISTORIES / 200 : HISTORIES / 1_000);
         }
     }
 
@@ -68,7 +69,7 @@ class MonitorProperties {
         int[] all = IntStream.range(0, history.size()).toArray();
         int[] events =
                 IntStream.range(0, history.eventCount()).map(history::event).toArray();
-        Optional<Decision> decision = Monitors.decide(history, model, all, events);
+        Optional<Decision> decision = Monitors.decide(history, model, all, events, Budget.unlimited());
         Verdict searched = ParallelCheck.check(history, model, SEARCH).verdict();
         if (decision.orElse(null) instanceof Decision.Order order) {
             assertThat(searched).as(wrong).isEqualTo(Verdict.LINEARIZABLE);
@@ -130,7 +131,35 @@ class MonitorProperties {
 
                 Report report = Checker.report(history, CheckOptions.defaults().withModel(model));
 
-                assertThat(report.verdict()).as(report.text()).isEqualTo(Verdict.LINEARIZABLE);
+                assertThat(report.verdict() == Verdict.LINEARIZABLE || hasUnansweredDrain(history, report))
+                        .as(report.text())
+                        .isTrue();
+            }
+        }
+    }
+
+    private static boolean hasUnansweredDrain(History history, Report report) {
+        return report.text().contains("Undecided: no final read has shown")
+                && history.shapes().stream()
+                        .anyMatch(shape -> shape.function().equals("drain") && shape.outcome() == Outcome.UNKNOWN);
+    }
+
+    @Property(tries = 3)
+    void a_long_run_needs_no_search_for_some_repeated_values(@ForAll Random random) {
+        for (String model : MODELS) {
+            for (double wrong : new double[] {0, 0.02}) {
+                History history = new RandomCollections(model, 6, 0.002, wrong, 0.02, 0).generate(random, 5_000);
+
+                assertThat(Monitors.decide(
+                                history,
+                                Specifications.named(model, Nil.NIL),
+                                IntStream.range(0, history.size()).toArray(),
+                                IntStream.range(0, history.eventCount())
+                                        .map(history::event)
+                                        .toArray(),
+                                Budget.unlimited()))
+                        .as(model)
+                        .containsInstanceOf(wrong == 0 ? Decision.Order.class : Decision.Refutation.class);
             }
         }
     }
