@@ -89,7 +89,7 @@ public final class History {
         return Collections.unmodifiableList(places.failed());
     }
 
-    /** The reads that are left out because they are reported as failed. */
+    /** The reads, removals and drains that are left out because they are reported as failed. */
     public List<FailedCall> failedReads() {
         return Collections.unmodifiableList(places.failedReads());
     }
@@ -125,18 +125,10 @@ public final class History {
     public History select(int[] operations) {
         int[] numberAfter = new int[size()];
         Arrays.fill(numberAfter, -1);
-        HistoryColumns selected = new HistoryColumns(
-                new int[operations.length],
-                new int[operations.length],
-                new long[operations.length],
-                new long[operations.length]);
+        int[] selectedShapeOf = new int[operations.length];
         for (int number = 0; number < operations.length; number++) {
-            int operation = operations[number];
-            numberAfter[operation] = number;
-            selected.clients()[number] = clients[operation];
-            selected.shapeOf()[number] = shapeOf[operation];
-            selected.callNs()[number] = callNs[operation];
-            selected.returnNs()[number] = returnNs[operation];
+            numberAfter[operations[number]] = number;
+            selectedShapeOf[number] = shapeOf[operations[number]];
         }
         int[] kept = new int[Math.min(events.length, 2 * operations.length)];
         int count = 0;
@@ -146,8 +138,7 @@ public final class History {
                 kept[count++] = eventOf(number, isReturn(event));
             }
         }
-        return new History(
-                selected, Arrays.copyOf(kept, count), shapes, source, places.inOrder(operations), clientNames);
+        return derive(operations, selectedShapeOf, shapes, Arrays.copyOf(kept, count));
     }
 
     /** Returns the history with other shapes, and without the operations for whose shape there is none. */
@@ -191,26 +182,34 @@ public final class History {
 
     /** Returns the same history with the names of its functions in lower case, as the built-in models have them. */
     public History withLowerCaseFunctions() {
-        List<Shape> renamed = new ArrayList<>(shapes.size());
-        boolean isChanged = false;
+        Set<String> functions = new HashSet<>();
         for (Shape shape : shapes) {
-            String function = shape.function().toLowerCase(Locale.ROOT);
-            boolean isSame = function.equals(shape.function());
-            renamed.add(
-                    isSame
-                            ? shape
-                            : new Shape(function, shape.key(), shape.argument(), shape.result(), shape.outcome()));
-            isChanged |= !isSame;
+            functions.add(shape.function());
+        }
+        boolean isChanged = false;
+        for (String function : functions) {
+            isChanged |= !function.toLowerCase(Locale.ROOT).equals(function);
         }
         return isChanged
-                ? new History(
-                        new HistoryColumns(clients, shapeOf, callNs, returnNs),
-                        events,
-                        renamed,
-                        source,
-                        places,
-                        clientNames)
+                ? retainShapes(shape -> Optional.of(new Shape(
+                        shape.function().toLowerCase(Locale.ROOT),
+                        shape.key(),
+                        shape.argument(),
+                        shape.result(),
+                        shape.outcome())))
                 : this;
+    }
+
+    /** Returns a history of the same file, whose operations stand for these ones. */
+    History derive(int[] origins, int[] newShapeOf, List<Shape> newShapes, int[] newEvents) {
+        int count = origins.length;
+        HistoryColumns columns = new HistoryColumns(new int[count], newShapeOf, new long[count], new long[count]);
+        for (int number = 0; number < count; number++) {
+            columns.clients()[number] = clients[origins[number]];
+            columns.callNs()[number] = callNs[origins[number]];
+            columns.returnNs()[number] = returnNs[origins[number]];
+        }
+        return new History(columns, newEvents, newShapes, source, places.inOrder(origins), clientNames);
     }
 
     /**

@@ -21,10 +21,11 @@ import org.jspecify.annotations.Nullable;
 public final class HistoryBuilder {
     private static final int FIRST_CAPACITY = 1 << 8;
     static final int FIRST_NAMED_CLIENT = 1 << 30;
+    private static final List<String> READS = List.of("read", "get", "r", "dequeue", "pop", "drain");
     private static final String[] NO_NAMES = {};
 
-    private final Map<Shape, Integer> indexOfShape = new HashMap<>();
     private final List<Shape> shapes = new ArrayList<>();
+    private final ShapeTable table = new ShapeTable(shapes);
     private final Map<Integer, Shape> openCalls = new HashMap<>(); // calls without a result yet, by operation
     private final RecordedValues values = new RecordedValues();
     private int[] clients = new int[FIRST_CAPACITY];
@@ -118,7 +119,7 @@ public final class HistoryBuilder {
     public synchronized void complete(int operation, long atNs, Outcome outcome, @Nullable Object result) {
         Shape call = removeOpenCall(operation);
         shapeOf[operation] =
-                intern(new Shape(call.function(), call.key(), call.argument(), values.of(result), outcome));
+                table.intern(new Shape(call.function(), call.key(), call.argument(), values.of(result), outcome));
         if (outcome != Outcome.UNKNOWN) {
             returnNs[operation] = atNs;
             addEvent(History.eventOf(operation, true));
@@ -137,6 +138,16 @@ public final class HistoryBuilder {
         shapeOf[operation] = -1;
     }
 
+    /** Returns the last call that has succeeded, -1 if there is none. No call may be open. */
+    int lastSuccess() {
+        int operation = size - 1;
+        while (operation >= 0
+                && (shapeOf[operation] < 0 || shapes.get(shapeOf[operation]).outcome() != Outcome.OK)) {
+            operation--;
+        }
+        return operation;
+    }
+
     /** Completes a failed call that has returned information. */
     synchronized void refuse(int operation, long atNs, StateError error) {
         Shape call = openCalls.get(operation);
@@ -150,7 +161,7 @@ public final class HistoryBuilder {
     /** Keeps a read, which may have been final, and a call with a value that another operation could have seen. */
     void addFailed(FailedCall call) {
         places = places == EventPlaces.NONE ? new EventPlaces() : places;
-        if (call.shape().function().equals("read")) {
+        if (READS.contains(call.shape().function())) {
             places.failedReads().add(call);
         } else if (call.shape().argument() != Nil.NIL) {
             places.addFailed(call);
@@ -161,7 +172,7 @@ public final class HistoryBuilder {
     public synchronized int add(int client, long callAtNs, long returnAtNs, Shape shape) {
         Shape recorded = values.of(shape);
         int operation = addRow(client, callAtNs, shape.outcome() == Outcome.UNKNOWN ? Operation.NEVER : returnAtNs);
-        shapeOf[operation] = intern(recorded);
+        shapeOf[operation] = table.intern(recorded);
         return operation;
     }
 
@@ -184,7 +195,7 @@ public final class HistoryBuilder {
                 throw new MalformedHistoryException(file, firstLineOf(index), String.valueOf(e.getMessage()));
             }
         }
-        indexOfShape.clear();
+        table.clear();
         List<FailedCall> failed = places.failed();
         for (int index = 0; index < failed.size(); index++) {
             failed.set(index, changed(failed.get(index), change));
@@ -214,7 +225,7 @@ public final class HistoryBuilder {
 
     private void closeOpenCalls() {
         for (Map.Entry<Integer, Shape> open : openCalls.entrySet()) {
-            shapeOf[open.getKey()] = intern(open.getValue());
+            shapeOf[open.getKey()] = table.intern(open.getValue());
         }
         openCalls.clear();
     }
@@ -317,16 +328,6 @@ public final class HistoryBuilder {
             throw new IllegalArgumentException("operation " + operation + " is not open");
         }
         return call;
-    }
-
-    private int intern(Shape shape) {
-        int next = shapes.size();
-        Integer known = indexOfShape.putIfAbsent(shape, next);
-        if (known != null) {
-            return known;
-        }
-        shapes.add(shape);
-        return next;
     }
 
     private int addRow(int client, long call, long returned) {

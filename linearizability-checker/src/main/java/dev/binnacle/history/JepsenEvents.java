@@ -68,6 +68,7 @@ final class JepsenEvents {
     private final JepsenFailures failures = new JepsenFailures(builder, skipped);
     private final List<Completion> withoutCalls = new ArrayList<>();
     private int eventCount;
+    private long lastPlace; // in place of a time: the line, but later for each event, also if the file has one line
     private boolean hasKeys; // a field :key, as in porcupine's key-value histories
     private boolean hasKeyValueFunctions;
     private final JepsenValues values = new JepsenValues();
@@ -130,7 +131,8 @@ final class JepsenEvents {
             return;
         }
         int client = builder.client(process);
-        long timeNs = line;
+        lastPlace = Math.max(line, lastPlace + 1);
+        long timeNs = lastPlace;
         if (field(event, "time") instanceof Long instant) {
             hasTime = true;
             timeNs = instant;
@@ -140,6 +142,9 @@ final class JepsenEvents {
         }
         Object named = field(event, "f");
         Object function = named == Nil.NIL ? named : function(named.toString());
+        if (calls.continuesDrain(client, type, function, field(event, "value"))) {
+            return;
+        }
         OpenCalls.Call call =
                 isCall ? invoke(client, timeNs, function, event) : calls.take(client, function, field(event, "key"));
         Long index = Numbers.whole(field(event, "index"));
@@ -147,14 +152,20 @@ final class JepsenEvents {
         if (Boolean.TRUE.equals(event.get("final?"))) {
             builder.markFinal(call.operation());
         }
+        if (!isCall) {
+            complete(call, timeNs, type, calls.result(client, field(event, "value")), event);
+        }
+    }
+
+    private void complete(OpenCalls.Call call, long timeNs, String type, Object result, Map<?, ?> event)
+            throws IOException {
         switch (type) {
-            case "invoke" -> {}
             case "ok" -> {
-                Object value = renames.steps(call.function(), field(event, "value"));
+                Object value = renames.steps(call.function(), result);
                 values.noteResult(call.function(), value);
                 builder.complete(call.operation(), timeNs, Outcome.OK, value);
             }
-            case "fail" -> failures.complete(call, timeNs, error(event));
+            case "fail" -> failures.complete(call, timeNs, error(event), result);
             case "info" -> builder.complete(call.operation(), timeNs, Outcome.UNKNOWN, Nil.NIL);
             default -> throw unknownType(type);
         }

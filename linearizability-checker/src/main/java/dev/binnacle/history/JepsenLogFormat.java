@@ -106,10 +106,14 @@ final class JepsenLogFormat {
         }
         int client = process.intValue();
         String function = renames.function(named);
-        Object value = renames.steps(function, next());
+        Object recorded = renames.steps(function, next());
         Undecodable.refuse(function, lineNumber);
-        Undecodable.refuse(value, lineNumber);
+        Undecodable.refuse(recorded, lineNumber);
+        if (calls.continuesDrain(client, type, function, recorded)) {
+            return;
+        }
         boolean isCall = type.equals("invoke");
+        Object value = isCall ? recorded : calls.result(client, recorded);
         OpenCalls.Call call = isCall
                 ? calls.invoke(client, lineNumber, function, Nil.NIL, value)
                 : calls.take(client, function, Nil.NIL);
@@ -124,7 +128,7 @@ final class JepsenLogFormat {
                 values.noteResult(function, value);
                 builder.complete(operation, lineNumber, Outcome.OK, value);
             }
-            case "fail" -> failures.complete(call, lineNumber, JepsenFailures.readError(reader));
+            case "fail" -> failures.complete(call, lineNumber, JepsenFailures.readError(reader), value);
             case "info" -> builder.complete(operation, lineNumber, Outcome.UNKNOWN, Nil.NIL);
             default -> throw new IOException("unknown event type ':" + type + "'; there are :invoke :ok :fail :info");
         }

@@ -92,6 +92,7 @@ final class JepsenValues implements HistoryBuilder.ShapeChange {
 
     /** @throws IllegalArgumentException if an operation lacks the key that the others have, or changes its key */
     @Override
+    @SuppressWarnings("ReferenceEquality") // a shape that stays as it is needs no copy
     public Shape change(Shape recorded) {
         Shape shape = isIndependent ? withKey(recorded) : recorded;
         String function = shape.function();
@@ -102,10 +103,13 @@ final class JepsenValues implements HistoryBuilder.ShapeChange {
             result = result.equals(argument) ? Nil.NIL : result;
         } else if (WITHOUT_ARGUMENT.contains(function) && !namesWhatItReads(shape)) {
             argument = Nil.NIL;
+            result = function.equals("drain") && StateError.saysEmpty(result) ? List.of() : result;
         } else if (function.equals("pop") && argument.equals(result)) {
             argument = Nil.NIL; // any other one may mean something to a user's model, such as an end of a deque
         }
-        return new Shape(function, shape.key(), argument, result, shape.outcome());
+        return argument == shape.argument() && result == shape.result()
+                ? shape
+                : new Shape(function, shape.key(), argument, result, shape.outcome());
     }
 
     /** Whether the call names several registers, or a key that the result repeats beside the value. */

@@ -120,7 +120,9 @@ final class Doubts {
             }
         }
         if (doubts.isEmpty() && history.source().notes().doubts().isEmpty()) { // these may be why nothing is shown
-            StoredWrites.findMissing(history, judged).ifPresent(doubts::add);
+            StoredWrites.findMissing(history, judged)
+                    .or(() -> UnseenWrites.find(history, model))
+                    .ifPresent(doubts::add);
         }
         return doubts;
     }

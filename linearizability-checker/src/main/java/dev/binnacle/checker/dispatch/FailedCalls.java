@@ -88,6 +88,12 @@ final class FailedCalls {
 
     private String doubt(int example) {
         String call = "such as " + Doubts.quote(recorded, example);
+        if (isRemoval(recorded.shape(example))) {
+            return "the history is a violation if each failed '"
+                    + recorded.shape(example).function() + "', " + call
+                    + ", found no element. Record a call that has found none as :ok with the value nil, and name the"
+                    + " cause of any other failure in its :error, such as :timeout or :unavailable";
+        }
         return model.equals(OWN_MODEL)
                 ? "the history is a violation if the reads that failed because their key does not exist, " + call
                         + ", are reads of nil. Record them as :ok, with the result that your model has for an absent key"
@@ -128,12 +134,15 @@ final class FailedCalls {
         boolean isRegister = model.equals("register") || model.equals("cas-register");
         return switch (error) {
             case ABSENT -> readOfAbsent(failed).map(read -> foundNothing(read, failed));
-            case EMPTY ->
-                Optional.of(foundNothing(failed.function(), failed))
-                        .filter(each -> model.endsWith("queue") || model.equals("stack"));
-            case MISMATCH, UNNAMED ->
-                Optional.of(refusedCas(failed, failed.argument()))
-                        .filter(each -> isRegister || (error == StateError.MISMATCH && comparesNoVersion(failed)));
+            case EMPTY, MISMATCH, UNNAMED ->
+                isRemoval(failed)
+                        ? Optional.of(new Shape(
+                                        failed.function(), failed.key(), failed.argument(), Nil.NIL, Outcome.OK))
+                                .filter(each ->
+                                        model.endsWith("queue") || model.equals("stack") || model.equals(OWN_MODEL))
+                        : Optional.of(refusedCas(failed, failed.argument()))
+                                .filter(each ->
+                                        isRegister || (error == StateError.MISMATCH && comparesNoVersion(failed)));
             case PRESENT -> {
                 boolean isCas = failed.function().startsWith("c");
                 Object value = isCas && failed.argument() instanceof List<?> pair && pair.size() == 2
@@ -143,6 +152,10 @@ final class FailedCalls {
                         .filter(each -> isRegister && startsAbsent);
             }
         };
+    }
+
+    private static boolean isRemoval(Shape failed) {
+        return failed.function().equals("dequeue") || failed.function().equals("pop");
     }
 
     private boolean comparesNoVersion(Shape cas) {

@@ -74,11 +74,19 @@ public final class MethodChoice {
 
     /** Checks the history against the model that the options name or that it implies. */
     public Report report() {
+        Report report = reportWithoutHint();
+        boolean mayBeWeaker = !report.isValid()
+                && report.header().model().equals("queue")
+                && !ModelChoice.isNamed(recorded, expected.model());
+        return mayBeWeaker ? withSentences(report, new WeakerQueue(recorded, options)) : report;
+    }
+
+    Report reportWithoutHint() {
         if (FailedCalls.occurIn(recorded)) {
             Object initial = expected.initial() == Nil.NIL ? recorded.source().initial() : expected.initial();
             History others = FailedCalls.without(recorded).withLowerCaseFunctions();
             Signature model = ModelChoice.choose(others, Workload.canonicalName(expected.model()), initial);
-            return reportWith(new FailedCalls(recorded, model.name(), initial), MethodChoice::report);
+            return reportWith(new FailedCalls(recorded, model.name(), initial), MethodChoice::reportWithoutHint);
         }
         Report report = reportAsRecorded();
         return report.isValid()
@@ -117,9 +125,13 @@ public final class MethodChoice {
     }
 
     private static Report withSentences(Report report, List<String> more) {
+        return withSentences(report, () -> more);
+    }
+
+    private static Report withSentences(Report report, Supplier<List<String>> more) {
         Supplier<Report.Findings> findings = () -> {
             List<String> sentences = new ArrayList<>(report.findings().get().sentences());
-            sentences.addAll(more);
+            sentences.addAll(more.get());
             return new Report.Findings(sentences, report.core());
         };
         return new Report(report.header(), report.timeline(), findings, report.witness(), report.notJudged());
@@ -135,7 +147,8 @@ public final class MethodChoice {
         Verdict verdict = ParallelCheck.verdict(history, KeyScope.of(history, specification), stepsMax);
         boolean isInDoubt = verdict == Verdict.LINEARIZABLE
                 && (!history.source().notes().doubts().isEmpty()
-                        || StoredWrites.findMissing(history, specification).isPresent());
+                        || StoredWrites.findMissing(history, specification).isPresent()
+                        || UnseenWrites.find(history, specification).isPresent());
         return isInDoubt ? Verdict.UNDECIDED : verdict;
     }
 
@@ -254,7 +267,7 @@ public final class MethodChoice {
             return reportWorkload("causal", all, initial);
         }
         if (!Workload.exists(model)) {
-            return reportModel(Specifications.named(model, initial), initial);
+            return reportModel(Specifications.named(model, initial), all, initial);
         }
         if (!expected.consistency().isEmpty()) {
             throw new IllegalArgumentException("the consistency model " + expected.consistency()
@@ -343,11 +356,15 @@ public final class MethodChoice {
         if (name.equals("causal") || name.equals("monotonic")) {
             OptionRules.requireSessions(history, "the workload " + name);
         }
-        return Workload.check(name, history, initial, budget).withNotJudged(NotJudged.of(history));
+        Report report = Workload.check(name, history, initial, budget).withNotJudged(NotJudged.of(history));
+        return report.isValid()
+                ? Doubts.apply(
+                        report, UnseenWrites.findWithoutModel(history).stream().toList())
+                : report;
     }
 
-    private Report reportModel(Specification<?> specification, Object initial) {
-        History history = OptionRules.operationsFor(recorded.withLowerCaseFunctions(), specification, options);
+    private Report reportModel(Specification<?> specification, History all, Object initial) {
+        History history = OptionRules.operationsFor(all, specification, options);
         Report report = specification instanceof ListAppend || specification instanceof MultiRegister
                 ? reportTransactions(history, specification, initial)
                 : reportObject(history, specification);

@@ -13,8 +13,8 @@ import dev.binnacle.checker.model.Specification;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
+import java.util.Collection;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -41,7 +41,7 @@ final class StoredWrites {
         for (int operation = 0; operation < history.size(); operation++) {
             Shape shape = history.shape(operation);
             if (DrainedQueue.isDrain(model, shape)) {
-                if (shape.result() instanceof List<?> elements && !elements.isEmpty()) {
+                if (shape.result() instanceof Collection<?> elements && !elements.isEmpty()) {
                     return Optional.empty();
                 }
                 continue;

@@ -1,23 +1,25 @@
 package dev.binnacle.checker.model;
 
 import dev.binnacle.history.History;
-import dev.binnacle.history.HistoryBuilder;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
+import dev.binnacle.history.Steps;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A queue with {@code drain}, which dequeues until the queue is empty and returns the elements. It is not atomic: other
  * operations may take effect between its steps. {@link #expand} replaces each drain by its steps, and this
- * specification keeps the steps of a drain in their order.
+ * specification keeps the steps of a drain in their order. Those of a drain that returns a set have none.
  */
 public record DrainedQueue<S>(Specification<S> queue) implements Specification<DrainedQueue.State<S>> {
     private static final String DRAIN = "drain";
@@ -117,38 +119,26 @@ public record DrainedQueue<S>(Specification<S> queue) implements Specification<D
      * a response for each element that nobody received.
      */
     public static History expand(History history) {
-        HistoryBuilder builder = new HistoryBuilder();
-        int[] firstStep = new int[history.size()];
+        Map<Integer, Steps> drains = new HashMap<>();
+        Map<Object, Integer> unreceivedCounts = new HashMap<>(); // by key
         for (int position = 0; position < history.eventCount(); position++) {
             int operation = History.operationOf(history.event(position));
-            boolean isReturn = History.isReturn(history.event(position));
-            boolean isAlone = isAlone(history, isReturn ? position - 1 : position);
-            List<Shape> steps = steps(history, operation, isAlone);
-            firstStep[operation] = isReturn ? firstStep[operation] : builder.size();
-            for (int index = 0; index < steps.size() && !(isAlone && isReturn); index++) {
-                Shape step = steps.get(index);
-                if (!isReturn) {
-                    builder.invoke(
-                            history.client(operation),
-                            history.callNs(operation),
-                            step.function(),
-                            step.key(),
-                            step.argument());
-                }
-                if (isReturn || isAlone) {
-                    builder.complete(
-                            firstStep[operation] + index, history.returnNs(operation), step.outcome(), step.result());
-                }
-                for (boolean side : new boolean[] {false, true}) {
-                    builder.locate(
-                            firstStep[operation] + index,
-                            side,
-                            history.line(operation, side),
-                            history.index(operation, side));
-                }
+            if (History.isReturn(history.event(position))
+                    || !history.shape(operation).function().equals(DRAIN)) {
+                continue;
+            }
+            Shape drain = history.shape(operation);
+            if (drain.outcome() == Outcome.OK) {
+                drains.put(operation, steps(drain, operation, isAlone(history, position)));
+            } else {
+                int count = drain.outcome() == Outcome.UNKNOWN
+                        ? unreceivedCounts.computeIfAbsent(drain.key(), key -> unreceivedCount(history, key))
+                        : 0;
+                Shape step = new Shape("dequeue", drain.key(), new Step(0, 0, 0, false), Nil.NIL, Outcome.UNKNOWN);
+                drains.put(operation, new Steps(Collections.nCopies(count, step), false));
             }
         }
-        return builder.build(history.source());
+        return Steps.replace(history, drains);
     }
 
     /** Whether the event is a call and the next one is its return. */
@@ -157,33 +147,26 @@ public record DrainedQueue<S>(Specification<S> queue) implements Specification<D
                 && History.operationOf(history.event(position)) == History.operationOf(history.event(position + 1));
     }
 
-    private static List<Shape> steps(History history, int operation, boolean isAlone) {
-        Shape shape = history.shape(operation);
-        if (!shape.function().equals(DRAIN)) {
-            return List.of(shape);
-        }
-        if (shape.outcome() != Outcome.OK) {
-            int count = shape.outcome() == Outcome.UNKNOWN ? unreceivedCount(history, shape.key()) : 0;
-            return Collections.nCopies(
-                    count, new Shape("dequeue", shape.key(), new Step(0, 0, 0, false), Nil.NIL, Outcome.UNKNOWN));
-        }
-        List<Object> results = new ArrayList<>(elements(shape));
+    private static Steps steps(Shape drain, int operation, boolean isAlone) {
+        boolean isOrdered = !(drain.result() instanceof Set);
+        List<Object> results = new ArrayList<>(elements(drain));
         results.add(Nil.NIL); // the last dequeue found the queue empty
-        return IntStream.range(0, results.size())
+        List<Shape> shapes = IntStream.range(0, results.size())
                 .mapToObj(number -> new Shape(
                         "dequeue",
-                        shape.key(),
-                        new Step(operation, number, results.size(), !isAlone),
+                        drain.key(),
+                        new Step(operation, number, results.size(), isOrdered && !isAlone),
                         results.get(number),
                         Outcome.OK))
                 .toList();
+        return new Steps(shapes, isOrdered && isAlone);
     }
 
-    private static List<?> elements(Shape drain) {
-        if (drain.result() != Nil.NIL && !(drain.result() instanceof List)) {
+    private static Collection<?> elements(Shape drain) {
+        if (drain.result() != Nil.NIL && !(drain.result() instanceof Collection)) {
             throw new IllegalArgumentException("a drain returns a list of elements, not " + drain.result());
         }
-        return drain.result() instanceof List<?> list ? list : List.of();
+        return drain.result() instanceof Collection<?> all ? all : List.of();
     }
 
     private static int unreceivedCount(History history, Object key) {

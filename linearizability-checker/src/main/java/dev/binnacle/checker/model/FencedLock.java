@@ -1,5 +1,6 @@
 package dev.binnacle.checker.model;
 
+import dev.binnacle.history.History;
 import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.util.Optional;
@@ -60,6 +61,11 @@ public record FencedLock() implements Specification<FencedLock.State> {
     @Override
     public State initial() {
         return new State(0, 0, 0);
+    }
+
+    @Override
+    public Specification<State> tailoredTo(History history) {
+        return new OrderedTokens(history);
     }
 
     @Override

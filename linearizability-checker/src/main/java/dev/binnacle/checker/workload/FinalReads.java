@@ -24,6 +24,7 @@ final class FinalReads {
         this.history = history;
         this.positions = positions;
         this.failedByKey = history.failedReads().stream()
+                .filter(call -> call.shape().function().equals("read"))
                 .collect(Collectors.groupingBy(call -> call.shape().key()));
     }
 

@@ -24,6 +24,7 @@ public final class EdnReader {
     private static final int LONG_DIGITS_MAX = 18; // any number of so many digits fits in a long
     private static final InputStream EMPTY_STREAM = InputStream.nullInputStream();
     private static final boolean[] IS_WHITESPACE = setOf(" \n\t\r,\f\013");
+    private static final boolean[] MAY_BE_SKIPPED = setOf(" \n\t\r,\f\013;#");
     private static final boolean[] ENDS_TOKEN = setOf(" \n\t\r,\f\013{}[]()\";");
 
     private static boolean[] setOf(String characters) {
@@ -230,7 +231,7 @@ public final class EdnReader {
         SmallMap<Object> map = new SmallMap<>();
         enter();
         while (hasNext('}')) {
-            Object key = value();
+            Object key = current == ':' ? keyword() : value();
             if (!hasNext('}')) {
                 throw new IOException("a map has a key without a value");
             }
@@ -340,6 +341,23 @@ public final class EdnReader {
         if (current == END || ENDS_TOKEN[current]) {
             throw new IOException("unexpected " + (current == END ? "end" : "'" + (char) current + "'"));
         }
+        long packed = (1 << Byte.SIZE) | current;
+        int end = position;
+        int last = Math.min(limit, position + Long.BYTES - 1);
+        while (end < last && !ENDS_TOKEN[buffer[end] & 0xFF]) {
+            packed = (packed << Byte.SIZE) | (buffer[end++] & 0xFF);
+        }
+        if (end == last) {
+            return tokenSlowPath();
+        }
+        String name = texts.name(packed, buffer, position - 1, end - position + 1);
+        current = buffer[end] & 0xFF;
+        position = end + 1;
+        return name;
+    }
+
+    /** Reads a token that does not fit into a {@code long}, or that is not completely in the buffer. */
+    private String tokenSlowPath() throws IOException {
         int length = 1;
         while ((position < limit || fill(length)) && !ENDS_TOKEN[buffer[position] & 0xFF]) {
             position++;
@@ -366,7 +384,14 @@ public final class EdnReader {
         };
     }
 
+    /** Short, so that the compiler inlines it. */
     private void skipWhitespace() throws IOException {
+        if (current == END || MAY_BE_SKIPPED[current]) {
+            skipWhitespaceAndComments();
+        }
+    }
+
+    private void skipWhitespaceAndComments() throws IOException {
         while (current != END) {
             if (IS_WHITESPACE[current]) {
                 advance();

@@ -21,6 +21,7 @@ public final class SmallMap<K> extends AbstractMap<K, Object> {
     private Object[] keys = new Object[8];
     private Object[] values = new Object[8];
     private int size;
+    private long keyBits; // most keys that the map lacks have a bit that is not set here
     private @Nullable Map<Object, Integer> indexes; // of a large map
 
     public void add(K key, Object value) {
@@ -33,6 +34,7 @@ public final class SmallMap<K> extends AbstractMap<K, Object> {
             keys = Arrays.copyOf(keys, size * 2);
             values = Arrays.copyOf(values, size * 2);
         }
+        keyBits |= bitOf(key);
         keys[size] = key;
         values[size++] = value;
         if (size > COMPARED_MAX) {
@@ -51,8 +53,16 @@ public final class SmallMap<K> extends AbstractMap<K, Object> {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // the same object is the quick case
+    private static long bitOf(@Nullable Object key) {
+        return key instanceof String name ? 1L << name.hashCode() : 1;
+    }
+
     private int index(@Nullable Object key) {
+        return (keyBits & bitOf(key)) == 0 ? -1 : search(key);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the same object is the quick case
+    private int search(@Nullable Object key) {
         if (indexes != null) {
             return indexes.getOrDefault(key, -1);
         }

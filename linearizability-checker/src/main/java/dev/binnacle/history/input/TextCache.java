@@ -6,6 +6,8 @@ import org.jspecify.annotations.Nullable;
 /** Decodes text, or returns an equal string that was decoded recently: names, keys and short values repeat. */
 public final class TextCache {
     private static final int STRINGS_MAX = 1 << 10; // a power of two
+    private static final int NAME_BITS = 9;
+    private static final int NAMES_MAX = 1 << NAME_BITS;
     private static final int LENGTH_MAX = 32;
     /** Most names of a history. As constants they are compared by identity. */
     private static final String[] FREQUENT = {
@@ -16,6 +18,9 @@ public final class TextCache {
     private final @Nullable String[] strings = new @Nullable String[STRINGS_MAX];
 
     private final boolean[] isFrequent = new boolean[STRINGS_MAX]; // by slot; these are never replaced
+
+    private final long[] packedNames = new long[NAMES_MAX];
+    private final @Nullable String[] names = new @Nullable String[NAMES_MAX];
 
     public TextCache() {
         for (String text : FREQUENT) {
@@ -30,6 +35,22 @@ public final class TextCache {
 
     private static int slot(int hash) {
         return (hash ^ hash >>> 16) & (STRINGS_MAX - 1);
+    }
+
+    /**
+     * Like {@link #text}, for a few bytes that the caller has looked at already.
+     *
+     * @param packed a number that only these bytes have, and that is not 0
+     */
+    String name(long packed, byte[] bytes, int start, int length) {
+        int slot = (int) ((packed * 0x9E3779B97F4A7C15L) >>> (Long.SIZE - NAME_BITS));
+        String known = names[slot];
+        if (known == null || packedNames[slot] != packed) {
+            known = text(bytes, start, length);
+            names[slot] = known;
+            packedNames[slot] = packed;
+        }
+        return known;
     }
 
     /** Returns the text of the bytes. */

@@ -16,6 +16,7 @@ final class Utf8Text extends InputStream {
     private static final int CHUNK_BYTES = 1 << 16;
 
     private final InputStream in;
+    private final boolean isUtf16;
     private final CharsetDecoder decoder;
     private final ByteBuffer undecoded = ByteBuffer.allocate(CHUNK_BYTES);
     private final CharBuffer decoded = CharBuffer.allocate(CHUNK_BYTES);
@@ -25,7 +26,7 @@ final class Utf8Text extends InputStream {
 
     /** @param start the first bytes of the stream, with one character for each */
     Utf8Text(InputStream in, String start) throws IOException {
-        boolean isUtf16 = start.startsWith("\u00ff\u00fe") || start.startsWith("\u00fe\u00ff");
+        this.isUtf16 = start.startsWith("\u00ff\u00fe") || start.startsWith("\u00fe\u00ff");
         this.in = in;
         this.decoder = (isUtf16 ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8)
                 .newDecoder()
@@ -55,12 +56,25 @@ final class Utf8Text extends InputStream {
             int read = in.read(undecoded.array(), undecoded.position(), undecoded.remaining());
             hasEnded = read < 0;
             undecoded.position(undecoded.position() + Math.max(0, read)).flip();
+            if (hasNewline && !isUtf16 && isAscii(undecoded.array(), undecoded.limit())) {
+                text = undecoded.slice(); // which is used up before the next bytes are read
+                undecoded.clear();
+                continue;
+            }
             decoder.decode(undecoded, decoded.clear(), hasEnded);
             undecoded.compact();
             endLines(decoded.array(), decoded.position());
             text = ByteBuffer.wrap(new String(decoded.array(), 0, decoded.position()).getBytes(StandardCharsets.UTF_8));
         }
         return text.hasRemaining();
+    }
+
+    private static boolean isAscii(byte[] bytes, int count) {
+        int all = 0;
+        for (int index = 0; index < count; index++) {
+            all |= bytes[index];
+        }
+        return all >= 0;
     }
 
     /** Until the first newline, a carriage return alone ends a line too. */

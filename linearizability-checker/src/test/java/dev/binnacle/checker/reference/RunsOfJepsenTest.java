@@ -1,33 +1,20 @@
 package dev.binnacle.checker.reference;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import static dev.binnacle.checker.reference.JepsenRuns.WITHOUT_MARKS;
+import static dev.binnacle.checker.reference.JepsenRuns.WITH_MARKS;
+import static dev.binnacle.checker.reference.JepsenRuns.assertEachFile;
+import static dev.binnacle.checker.reference.JepsenRuns.assertFiles;
 
-import dev.binnacle.checker.CheckOptions;
 import dev.binnacle.checker.Verdict;
-import dev.binnacle.checker.report.Report;
-import dev.binnacle.history.Nil;
-import dev.binnacle.history.input.EdnReader;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * What a run must show, and what its errors mean, in each file that Jepsen writes. A run is written as its calls, one
- * after the other: {@code [process function value type result error]}. The function {@code final} is a final read.
- */
+/** What a run must show, and what its errors mean, in each file that Jepsen writes; see {@link JepsenRuns}. */
 class RunsOfJepsenTest {
-    private static final List<FileFormat> WITH_MARKS = List.of(FileFormat.EDN, FileFormat.JSON, FileFormat.BINARY);
-    private static final List<FileFormat> WITHOUT_MARKS =
-            List.of(FileFormat.TEXT, FileFormat.LOG, FileFormat.CONSOLE, FileFormat.FIRST_LOG);
     private static final String STORED = "[0 write 2 ok][0 read nil ok 2]";
 
     @ParameterizedTest
@@ -150,60 +137,29 @@ class RunsOfJepsenTest {
         assertEachFile("", STORED + "[1 cas [2 3] fail][1 read nil ok 3]", Verdict.VIOLATION, "");
     }
 
-    private static void assertEachFile(String model, String run, Verdict verdict, String text) throws IOException {
-        assertFiles(WITH_MARKS, model, run, verdict, text);
-        assertFiles(WITHOUT_MARKS, model, run, verdict, text);
+    @Test
+    void a_read_that_fails_without_an_error_shows_that_the_test_records_none() throws IOException {
+        assertEachFile("", STORED + "[1 read nil fail][1 cas [2 3] fail]", Verdict.LINEARIZABLE, "");
     }
 
-    private static void assertFiles(List<FileFormat> formats, String model, String run, Verdict verdict, String text)
-            throws IOException {
-        for (FileFormat format : formats) {
-            Report report = Agreement.check(
-                    format.writeRecords(events(run)), CheckOptions.defaults().withModel(model));
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            register       | [0 write 2 ok][0 read nil ok 2][0 write 3 ok]      | read nil | 3
+            key-value      | [0 put "a" ok][0 get nil ok "a"][0 append "b" ok]  | get nil  | "ab"
+            multi-register | [0 txn [[w x 1]] ok][0 txn [[r x nil]] ok [[r x 1]]][0 txn [[w y 2]] ok] | txn [[r y nil]] | [[r y 2]]
+            list-append    | [0 txn [[append x 1]] ok][0 txn [[r x nil]] ok [[r x [1]]]][0 txn [[append x 2]] ok] | txn [[r x nil]] | [[r x [1 2]]]
+            bank           | [0 read nil ok [1 1]][0 transfer 1 ok][0 read nil ok [2 0]] | read nil | [2 0]
+            causal         | [0 write 2 ok][0 read nil ok 2][0 write 3 ok]      | read nil | 3
+            """)
+    void a_write_must_be_seen_if_a_read_that_is_marked_as_final_has_tried(
+            String model, String run, String read, String result) throws IOException {
+        for (String failure : List.of("fail nil timeout", "info")) {
+            String tried = run + "[1 final-" + read + " " + failure + "]";
 
-            assertThat(report.verdict())
-                    .as(format + ": " + run + "\n" + report.text())
-                    .isEqualTo(verdict);
-            assertThat(report.text()).as(format + ": " + run).contains(text);
+            assertFiles(WITH_MARKS, model, tried, Verdict.UNDECIDED, "no final read");
+            assertFiles(
+                    WITH_MARKS, model, tried + "[2 final-" + read + " ok " + result + "]", Verdict.LINEARIZABLE, "");
+            assertEachFile(model, run + "[1 " + read + " " + failure + "]", Verdict.LINEARIZABLE, "");
         }
-    }
-
-    private static List<Map<String, Object>> events(String run) throws IOException {
-        EdnReader reader = new EdnReader(Nil.NIL);
-        reader.reset((run + "\n").getBytes(StandardCharsets.UTF_8));
-        List<Map<String, Object>> events = new ArrayList<>();
-        while (reader.next() instanceof List<?> call) {
-            Object result = call.size() > 4 && call.get(4) != Nil.NIL ? call.get(4) : call.get(2);
-            events.add(event(call, "invoke", call.get(2), Nil.NIL));
-            events.add(event(call, call.get(3), result, call.size() > 5 ? call.get(5) : Nil.NIL));
-        }
-        return events;
-    }
-
-    private static Map<String, Object> event(List<?> call, Object type, Object value, Object error) {
-        boolean isFinal = call.get(1).equals("final");
-        Map<String, Object> event = new LinkedHashMap<>();
-        Map.of(
-                        "process",
-                        call.get(0),
-                        "type",
-                        type,
-                        "f",
-                        isFinal ? "read" : call.get(1),
-                        "value",
-                        value,
-                        "error",
-                        error)
-                .forEach((name, field) -> event.compute(name, (key, none) -> withNulls(field)));
-        event.put("final?", isFinal);
-        return event;
-    }
-
-    private static @Nullable Object withNulls(Object value) {
-        return value instanceof List<?> list
-                ? list.stream()
-                        .map(each -> withNulls(Objects.requireNonNull(each)))
-                        .toList()
-                : value == Nil.NIL ? null : value;
     }
 }
