@@ -2,6 +2,7 @@
 // PorcupineHistoryFile.java writes FILE. Prints the verdict, the nanoseconds of a run (the mean of the later half) and the peak of
 // resident memory in KiB, separated by tabs. Time is the processor time of the process, so other load on the machine does not count.
 // A run that uses more than NANOSECONDS or KIB is stopped: its verdict is "Unended", and its time is a lower bound.
+// `porcupine FILE` checks one of porcupine's key-value files instead, and exits with 1 unless it is linearizable.
 package main
 
 import (
@@ -76,8 +77,14 @@ var model = porcupine.Model{
 }
 
 func main() {
+	if len(os.Args) == 2 {
+		if !checkKeyValue(os.Args[1]) {
+			os.Exit(1)
+		}
+		return
+	}
 	if len(os.Args) != 6 {
-		fmt.Fprintln(os.Stderr, "usage: porcupine FILE NANOSECONDS KIB RUNS_MAX RUNS_NANOSECONDS")
+		fmt.Fprintln(os.Stderr, "usage: porcupine FILE [NANOSECONDS KIB RUNS_MAX RUNS_NANOSECONDS]")
 		os.Exit(3)
 	}
 	var limits [4]int64
