@@ -7,7 +7,6 @@ import com.hazelcast.core.*;
 import dev.binnacle.harness.*;
 import dev.binnacle.harness.broker.*;
 import java.io.ByteArrayInputStream;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Two members in this JVM. As Hazelcast documents, a queue without a backup dies with the member that owns it. */
@@ -23,17 +22,16 @@ class HazelcastTest {
     @Test void a_queue_with_a_backup_loses_none() { queue(1).run(); }
 
     static FaultTest<Client> queue(int backups) {
-        var running = new AtomicInteger();
-        return FaultTest.of(Nodes.inJvm(2, node -> { running.incrementAndGet(); return start(node, backups); },
-                        member -> { member.getLifecycleService().terminate(); running.decrementAndGet(); }), HazelcastTest::connect)
+        return FaultTest.of(Nodes.inJvm(2, node -> start(node, backups), member -> member.getLifecycleService().terminate()),
+                        HazelcastTest::connect)
                 .workload(Workload.queueWithoutAcks(Delivery.AT_LEAST_ONCE, Ordering.NONE,
                         (client, text) -> client.grid.getQueue("jobs").put(text),
                         client -> client.grid.<String>getQueue("jobs").poll()))
-                .leader(node -> { // a backup covers one loss at a time, so the owner counts only after a new member has its copy
+                .ready(node -> { // a backup covers one loss at a time, so a new member must have its copy first
                     HazelcastInstance member = node.server(HazelcastInstance.class);
-                    return member.getCluster().getMembers().size() == running.get() && member.getPartitionService().isClusterSafe()
-                            && member.getPartitionService().getPartition("jobs").getOwner().localMember();
+                    return member.getCluster().getMembers().size() == 2 && member.getPartitionService().isClusterSafe();
                 })
+                .leader(node -> node.server(HazelcastInstance.class).getPartitionService().getPartition("jobs").getOwner().localMember())
                 .faults(Fault.kill("leader"));
     }
 

@@ -44,6 +44,7 @@ class ZooKeeperTest {
                 }))
                 .leader(node -> node.server(QuorumPeer.class).getPeerState() == QuorumPeer.ServerState.LEADING)
                 .faults(Fault.delay("follower", ofMillis(100)))
+                .allowBypass("election") // the servers tell each other their own address for this port
                 .model("register")
                 .initial("0");
     }

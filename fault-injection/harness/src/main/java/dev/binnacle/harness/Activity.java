@@ -1,6 +1,7 @@
 package dev.binnacle.harness;
 
 import dev.binnacle.harness.nemesis.RunClock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -66,6 +67,7 @@ final class Activity {
     }
 
     private final RunClock clock;
+    private final long slowCallNs; // a quicker answer shows no outage, because a busy machine slows calls too
     private final Map<List<String>, Service> services = new LinkedHashMap<>();
     private final Map<String, Long> unreachableNs = new HashMap<>(); // by node
     private final Map<String, Long> servingNodeCounts = new TreeMap<>(); // by function: the most at once in a calm
@@ -73,7 +75,8 @@ final class Activity {
     private long answeredCount;
     private long failedCount;
 
-    Activity(RunClock clock) {
+    Activity(RunClock clock, Duration timeout) {
+        this.slowCallNs = Math.max(OUTAGE_NS_MIN, timeout.toNanos() / 2);
         this.clock = clock;
     }
 
@@ -92,7 +95,7 @@ final class Activity {
         answeredCount++;
         boolean hasFailed =
                 Math.max(service.failureNs, unreachableNs.getOrDefault(node.name(), NEVER)) > service.answerNs;
-        if (nowNs - service.answerNs >= OUTAGE_NS_MIN && (hasFailed || nowNs - callNs >= OUTAGE_NS_MIN)) {
+        if (nowNs - service.answerNs >= OUTAGE_NS_MIN && (hasFailed || nowNs - callNs >= slowCallNs)) {
             service.returnNs = nowNs;
         }
         service.answerNs = nowNs;
@@ -178,11 +181,18 @@ final class Activity {
     }
 
     /** Whether these nodes together have answered each function since this time, and no steady one has failed. */
-    synchronized boolean isServing(Collection<String> nodes, long sinceNs) {
-        return servingNodeCounts.keySet().stream()
-                        .allMatch(function -> of(function)
-                                .anyMatch(service -> nodes.contains(service.node) && service.answerNs >= sinceNs))
+    synchronized boolean isServing(Collection<String> nodes, long faultNs, long sinceNs) {
+        return answersEachFunction(nodes, faultNs, sinceNs)
                 && at(nodes).filter(Service::wasSteady).noneMatch(service -> hasFailed(service, sinceNs));
+    }
+
+    /** An answer counts only if its call began after the fault. */
+    synchronized boolean answersEachFunction(Collection<String> nodes, long faultNs, long sinceNs) {
+        return servingNodeCounts.keySet().stream()
+                .allMatch(function -> of(function)
+                        .anyMatch(service -> nodes.contains(service.node)
+                                && service.answerNs >= sinceNs
+                                && service.answeredCallNs >= faultNs));
     }
 
     private boolean hasFailed(Service service, long sinceNs) {
@@ -200,11 +210,17 @@ final class Activity {
                                 && !(service.wasSteady() && hasFailed(service, sinceNs)));
     }
 
-    /** Whether a function that the node has served has had no answer since this time, or a steady one has failed. */
-    synchronized boolean isDisturbed(String node, long sinceNs) {
-        return at(List.of(node))
-                .anyMatch(service -> (service.hasServedInAnyCalm && service.answeredCallNs < sinceNs)
-                        || (service.wasSteady() && hasFailed(service, sinceNs)));
+    /** Whether one of these nodes has had no answer since this time for a function that it served in the last calm. */
+    synchronized boolean hasStoppedAnswering(Collection<String> nodes, long sinceNs) {
+        return at(nodes)
+                .anyMatch(service -> service.firstAnswerInCalmNs != NEVER
+                        && service.answerNs < sinceNs
+                        && !hasAnsweredOthersOnly(service, sinceNs));
+    }
+
+    /** Then the clients have just not called this function. */
+    private boolean hasAnsweredOthersOnly(Service service, long sinceNs) {
+        return !service.isFailing() && hasAnswered(service.node, sinceNs);
     }
 
     /** When some node has last answered a function again after an outage; negative if none has. */

@@ -6,8 +6,9 @@ import dev.binnacle.harness.injection.FaultContext;
 import dev.binnacle.harness.injection.InjectableFault;
 import dev.binnacle.harness.injection.LinkFault;
 import dev.binnacle.harness.injection.TargetSelector;
-import dev.binnacle.harness.network.Link;
+import dev.binnacle.harness.network.ClientFilters;
 import dev.binnacle.harness.network.LinkImpairment;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,7 @@ final class ClientFault implements InjectableFault<NodeCluster> {
     private final String name;
     private final TargetSelector target;
     private final LinkImpairment impairment;
-    private final Map<Link, LinkImpairment> impairments = new TreeMap<>();
+    private final Map<String, LinkImpairment> impairments = new TreeMap<>();
     private long packetCountBefore;
 
     ClientFault(String name, TargetSelector target, LinkImpairment impairment) {
@@ -39,37 +40,42 @@ final class ClientFault implements InjectableFault<NodeCluster> {
     }
 
     @Override
-    public List<String> inject(FaultContext<NodeCluster> context) {
+    public List<String> inject(FaultContext<NodeCluster> context) throws IOException {
         List<String> nodes = target.select(context);
-        for (String node : nodes) {
-            impairments.put(new Link(node, Node.Caller.CLIENT.name()), impairment);
-            if (!(impairment instanceof LinkImpairment.LoseAnswers)) {
-                impairments.put(new Link(Node.Caller.CLIENT.name(), node), impairment);
-            }
-        }
-        packetCountBefore = context.cluster().clientRelays().countImpairedPackets(impairments.keySet());
-        context.cluster().clientRelays().impair(this, impairments);
+        nodes.forEach(node -> impairments.put(node, impairment));
+        packetCountBefore = countPackets(context);
+        context.cluster().impairClients(this, impairments);
         return nodes;
+    }
+
+    private long countPackets(FaultContext<NodeCluster> context) throws IOException {
+        long count = 0;
+        for (String node : impairments.keySet()) {
+            count += context.cluster().clientNetwork().countImpairedClientPackets(node);
+        }
+        return count;
     }
 
     @Override
     public Verification verifyInjected(FaultContext<NodeCluster> context) {
-        return Verification.verified("set in the relays of the clients");
+        return Verification.verified(
+                context.cluster().clientNetwork() instanceof ClientFilters
+                        ? "set in packet filters"
+                        : "set in the relays of the clients");
     }
 
     @Override
-    public Optional<Verification> verifyEffect(FaultContext<NodeCluster> context) {
-        return Optional.of(LinkFault.effectOn(
-                context.cluster().clientRelays().countImpairedPackets(impairments.keySet()) - packetCountBefore));
+    public Optional<Verification> verifyEffect(FaultContext<NodeCluster> context) throws IOException {
+        return Optional.of(LinkFault.effectOn(countPackets(context) - packetCountBefore));
     }
 
     @Override
-    public void heal(FaultContext<NodeCluster> context) {
-        context.cluster().clientRelays().impair(this, Map.of());
+    public void heal(FaultContext<NodeCluster> context) throws IOException {
+        context.cluster().impairClients(this, Map.of());
     }
 
     @Override
     public Verification verifyHealed(FaultContext<NodeCluster> context) {
-        return Verification.verified("removed from the relays");
+        return Verification.verified("removed");
     }
 }

@@ -55,7 +55,7 @@ final class Clients<C> implements AutoCloseable {
         this.cluster = cluster;
         this.clock = clock;
         this.history = history;
-        this.activity = new Activity(clock);
+        this.activity = new Activity(clock, plan.timeout);
         this.ledger = new Ledger(plan);
         this.seeds = new SplittableRandom(plan.seed);
     }
@@ -70,6 +70,10 @@ final class Clients<C> implements AutoCloseable {
 
     NodeCluster cluster() {
         return cluster;
+    }
+
+    long nowNs() {
+        return clock.nowNs();
     }
 
     boolean hasClientAt(String node) {
@@ -118,7 +122,7 @@ final class Clients<C> implements AutoCloseable {
     }
 
     private void use(Node node, Procedure<C> code) throws Exception {
-        C client = plan.connect.apply(node.forClients());
+        C client = plan.connect.apply(cluster.view(node.name(), Node.Caller.CLIENT));
         AutoCloseable closer = closerOf(client, node);
         try (closer) {
             code.accept(client);
@@ -137,13 +141,19 @@ final class Clients<C> implements AutoCloseable {
         Task.run("the watchdog", () -> {
             while (!isClosed) {
                 giveUpThreadsDueBy(clock.nowNs());
-                clock.waitMs(POLL_INTERVAL_MS);
+                clock.waitMs(pollIntervalMs(plan.timeout.toNanos()));
             }
         });
     }
 
+    /** A hundredth of a time is exact enough. */
+    private static long pollIntervalMs(long timeNs) {
+        return Math.clamp(timeNs / 100_000_000, POLL_INTERVAL_MS, 10 * POLL_INTERVAL_MS);
+    }
+
     private synchronized Turns<C> add(Node node, List<FaultTest.Operation<C>> operations) {
-        Turns<C> turns = new Turns<>(plan, clients.size(), node.forClients(), clock, seeds.split(), operations);
+        Turns<C> turns = new Turns<>(
+                plan, clients.size(), cluster.view(node.name(), Node.Caller.CLIENT), clock, seeds.split(), operations);
         clients.add(turns);
         startThread(turns);
         return turns;

@@ -4,60 +4,71 @@ import dev.binnacle.harness.cluster.ProcessSuspension;
 import dev.binnacle.harness.cluster.Suspension;
 import dev.binnacle.harness.host.Capability;
 import dev.binnacle.harness.host.StartedProcesses;
-import dev.binnacle.harness.network.Link;
+import dev.binnacle.harness.network.ClientFilters;
+import dev.binnacle.harness.network.ClientNetwork;
 import dev.binnacle.harness.network.MemberNetwork;
 import dev.binnacle.harness.network.NetnsNetwork;
 import dev.binnacle.harness.network.SharedLoopback;
 import dev.binnacle.harness.network.SocketTable;
-import dev.binnacle.local.ConnectionOwners;
 import dev.binnacle.local.ManagedProcess;
 import java.io.IOException;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Nodes that are commands on this machine, each with all processes that it starts. For faults of links, each gets a
- * network namespace if the machine allows that, so that no connection can bypass them.
+ * Nodes that are commands on this machine, each with all processes that it starts. For faults of links and of clients,
+ * each gets a network namespace if the machine allows that, so that no connection can bypass them.
  */
 final class CommandCluster extends LoopbackCluster {
     private static final long TERMINATION_TIMEOUT_MS = 5_000;
     private static final Duration PORT_SEARCH_INTERVAL = Duration.ofMillis(250);
+    private static final String PORT_OF_OWN_CHOICE = "of its own choice";
 
     private record Started(ManagedProcess process, ProcessSuspension suspension) {}
 
     private record Isolation(SharedLoopback loopback, NetnsNetwork network, Task<?> portSearch) {}
 
     private final Call<Node, List<String>> command;
-    private final ConnectionOwners owners = new ConnectionOwners();
+    private final boolean mayUseRoot;
+    private final CallerSearch callerSearch = new CallerSearch(this::membersByInode);
     private final Map<String, Started> started = new ConcurrentHashMap<>();
     private final Set<Integer> assignedPorts = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Isolation isolation;
+    private volatile @Nullable ClientFilters clientFilters;
     private volatile Path directory = Path.of("");
     private volatile boolean isClosed;
     private String whyNotIsolated = "";
 
-    CommandCluster(long seed, Call<Node, List<String>> command) {
+    CommandCluster(long seed, Call<Node, List<String>> command, boolean mayUseRoot) {
         super(seed);
+        this.mayUseRoot = mayUseRoot;
         this.command = command;
     }
 
     @Override
     void prepare(Plan<?> plan, Workspace workspace) throws IOException {
+        super.prepare(plan, workspace);
         directory = workspace.directory();
-        if (plan.faults.stream().noneMatch(Fault::affectsLinks)) {
+        boolean filtersClients = plan.faults.stream().anyMatch(Fault::affectsClients)
+                && Plan.lack(Capability.DELAYS).isEmpty()
+                && ClientFilters.unavailableReason().isEmpty();
+        if (!filtersClients && plan.faults.stream().noneMatch(Fault::affectsLinks)) {
             return;
         }
         boolean hasDelays = plan.faults.stream().anyMatch(fault -> fault.kind() == Fault.Kind.DELAY);
-        whyNotIsolated = SharedLoopback.unavailableReason()
+        whyNotIsolated = (mayUseRoot ? SharedLoopback.unavailableReason() : Optional.of("root is not to be used"))
                 .or(() -> hasDelays ? Plan.lack(Capability.DELAYS) : Optional.empty())
                 .orElse("");
         if (whyNotIsolated.isEmpty()) {
@@ -69,13 +80,16 @@ final class CommandCluster extends LoopbackCluster {
                             Thread.sleep(PORT_SEARCH_INTERVAL);
                         }
                     }));
+            clientFilters = filtersClients ? new ClientFilters(loopback.namespaces(), members()) : null;
         }
     }
 
     private void connectPorts(SharedLoopback loopback) throws IOException {
         synchronized (assignedPorts) {
             for (Node node : nodes()) {
-                portsOf(node).stream().filter(assignedPorts::add).forEach(port -> loopback.assign(port, node.name()));
+                portsOf(node).values().stream()
+                        .filter(assignedPorts::add)
+                        .forEach(port -> loopback.assign(port, node.name()));
             }
         }
         loopback.refresh();
@@ -105,7 +119,6 @@ final class CommandCluster extends LoopbackCluster {
             line.addAll(0, isolated.loopback().namespaces().commandPrefix(node.name()));
         }
         ManagedProcess process = ManagedProcess.startGroup(line, StartedProcesses.environment(directory), log(node));
-        owners.addMember(node.name(), process.pid());
         started.put(node.name(), new Started(process, new ProcessSuspension(process)));
         if (isolated != null) {
             isolated.loopback().watch(node.name(), process.pid());
@@ -160,7 +173,13 @@ final class CommandCluster extends LoopbackCluster {
 
     @Override
     int advertisedPort(Node node, String name) {
-        return isolation == null ? proxyPort("all", owners::memberOf, node, name) : port(node, name);
+        return isolation == null
+                ? relayPort(
+                        ClientNetwork.CLIENTS,
+                        callersOfClientRelay(Node.Caller.ANNOUNCER, name),
+                        node,
+                        port(node, name))
+                : port(node, name);
     }
 
     @Override
@@ -181,35 +200,101 @@ final class CommandCluster extends LoopbackCluster {
                 : "these nodes have sent each other nothing over the network during the fault";
     }
 
-    /** Looks for a connection whose two ends belong to processes of the two ends of a link. */
     @Override
-    Optional<Bypass> findBypass(Set<Link> links) {
-        if (isolation != null) {
-            return Optional.empty();
+    ClientNetwork clientNetwork() {
+        ClientFilters filters = clientFilters;
+        return filters == null ? super.clientNetwork() : filters;
+    }
+
+    @Override
+    boolean relaysClientsAt(String portName) {
+        return clientFilters == null && super.relaysClientsAt(portName);
+    }
+
+    @Override
+    String hostFor(Node.Caller caller, Node node) {
+        Isolation isolated = isolation;
+        return caller == Node.Caller.TEST && isolated != null && clientFilters != null
+                ? isolated.loopback().unfilteredAddress(node.name())
+                : HOST;
+    }
+
+    @Override
+    void runOwnCode(String member, Procedure<Node> code) throws Exception {
+        if (clientFilters != null && areClientsImpaired()) {
+            code.accept(view(member, Node.Caller.TEST));
+        } else {
+            super.runOwnCode(member, code);
         }
-        Map<Long, String> ownersByInode = new HashMap<>();
-        started.forEach((member, each) -> each.process()
-                .processes()
-                .forEach(process ->
-                        SocketTable.inodesOf(process.pid()).forEach(inode -> ownersByInode.put(inode, member))));
-        Map<List<Integer>, String> ownersByPorts = new HashMap<>();
-        for (SocketTable.Entry socket : SocketTable.read(ProcessHandle.current().pid(), "tcp")) {
-            String owner = ownersByInode.get(socket.inode());
-            if (owner != null && socket.isEstablished()) {
-                ownersByPorts.put(List.of(socket.localPort(), socket.remotePort()), owner);
+    }
+
+    @Override
+    boolean sharesNetwork() {
+        return isolation == null;
+    }
+
+    @Override
+    boolean knowsCallers() {
+        return sharesNetwork();
+    }
+
+    @Override
+    Optional<String> memberOf(Socket caller) throws IOException {
+        return callerSearch.memberOf(caller);
+    }
+
+    @Override
+    long pidInNetworkOf(Node node) {
+        return sharesNetwork()
+                ? super.pidInNetworkOf(node)
+                : started(node.name()).process().pid();
+    }
+
+    /** A command that has taken no port from the test must listen on one of its own again. */
+    @Override
+    Map<String, Boolean> probePorts(Node node, Supplier<List<SocketTable.Entry>> listeners) {
+        if (!portsOf(node).isEmpty()) {
+            return super.probePorts(node, listeners);
+        }
+        Set<Long> inodes = inodesOf(node.name());
+        boolean listens = listeners.get().stream()
+                .anyMatch(socket -> socket.protocol().equals("tcp") && inodes.contains(socket.inode()));
+        return listens ? Map.of(PORT_OF_OWN_CHOICE, true) : Map.of();
+    }
+
+    private Set<Long> inodesOf(String member) {
+        Set<Long> inodes = new HashSet<>();
+        started(member).process().processes().forEach(process -> inodes.addAll(SocketTable.inodesOf(process.pid())));
+        return inodes;
+    }
+
+    private Map<Long, String> membersByInode() {
+        Map<Long, String> owners = new HashMap<>();
+        started.keySet().forEach(member -> inodesOf(member).forEach(inode -> owners.put(inode, member)));
+        return owners;
+    }
+
+    /** It adds the ports that the nodes have chosen by themselves, with their numbers as names. */
+    @Override
+    DirectTraffic.Owners owners() {
+        long ownPid = ProcessHandle.current().pid();
+        Map<Long, String> callers = membersByInode();
+        Map<Integer, DirectTraffic.Port> ports = new HashMap<>(super.owners().ports());
+        for (SocketTable.Entry socket : SocketTable.readListeners(ownPid, "tcp")) {
+            String member = callers.get(socket.inode());
+            if (member != null) {
+                ports.putIfAbsent(
+                        socket.localPort(), new DirectTraffic.Port(member, Integer.toString(socket.localPort())));
             }
         }
-        return bypassOf(ownersByPorts.entrySet().stream()
-                .filter(end -> links.contains(new Link(
-                        end.getValue(), ownersByPorts.getOrDefault(end.getKey().reversed(), ""))))
-                .flatMap(end -> end.getKey().stream())
-                .toList());
+        SocketTable.inodesOf(ownPid).forEach(inode -> callers.put(inode, ClientNetwork.CLIENTS));
+        return new DirectTraffic.Owners(ports, callers);
     }
 
     @Override
     void closeNetwork() throws IOException {
         isClosed = true;
-        super.closeNetwork();
+        Optional.ofNullable(clientFilters).ifPresent(ClientFilters::close);
         Isolation isolated = isolation;
         if (isolated != null) {
             isolated.network().close();

@@ -9,10 +9,15 @@ import dev.binnacle.harness.cluster.Containers;
 import dev.binnacle.harness.cluster.Suspension;
 import dev.binnacle.harness.cluster.Verification;
 import dev.binnacle.harness.network.MemberNetwork;
+import dev.binnacle.harness.network.SocketTable;
 import dev.binnacle.local.FreePort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.HashMap;
@@ -22,7 +27,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.containers.GenericContainer;
 import org.testcontainers.containers.Network;
@@ -30,6 +37,7 @@ import org.testcontainers.containers.Network;
 /** Nodes that are containers. Their engine kills, pauses and starts them. */
 final class ContainerCluster extends NodeCluster {
     private static final int TERMINATION_TIMEOUT_SECONDS = 5;
+    private static final int PROBE_TIMEOUT_MS = 200;
     private static final Duration DOWNLOAD_LIMIT = Duration.ofMinutes(10);
 
     private final Call<Node, GenericContainer<?>> factory;
@@ -216,6 +224,43 @@ final class ContainerCluster extends NodeCluster {
                     node + " does not expose " + exposedPort + "; add withExposedPorts(...)");
         }
         return reservePort(node, exposedPort);
+    }
+
+    @Override
+    Map<Node, Map<String, Boolean>> probePorts() {
+        return nodes().stream().collect(Collectors.toMap(node -> node, this::probePorts));
+    }
+
+    private Map<String, Boolean> probePorts(Node node) {
+        GenericContainer<?> container = Objects.requireNonNull(created.get(node.name()));
+        Optional<Set<Integer>> listening =
+                containers.process(node.name()).map(first -> SocketTable.listeningPorts(first.pid(), "tcp"));
+        Map<String, Boolean> states = new TreeMap<>();
+        for (int exposed : container.getExposedPorts()) {
+            states.put(
+                    Integer.toString(exposed),
+                    listening.map(ports -> ports.contains(exposed)).orElseGet(() -> accepts(node, exposed)));
+        }
+        return states;
+    }
+
+    /** The engine's own relay accepts each connection, and closes it at once if the container refuses it. */
+    private boolean accepts(Node node, int exposedPort) {
+        try (Socket probe = new Socket(Proxy.NO_PROXY)) {
+            probe.connect(new InetSocketAddress(host(), reservePort(node, exposedPort)), PROBE_TIMEOUT_MS);
+            return staysOpen(probe);
+        } catch (IOException closed) {
+            return false;
+        }
+    }
+
+    private static boolean staysOpen(Socket probe) throws IOException {
+        probe.setSoTimeout(PROBE_TIMEOUT_MS);
+        try {
+            return probe.getInputStream().read() >= 0;
+        } catch (SocketTimeoutException waitsForARequest) {
+            return true;
+        }
     }
 
     @Override

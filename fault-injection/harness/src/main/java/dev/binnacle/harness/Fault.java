@@ -20,8 +20,9 @@ import org.jspecify.annotations.Nullable;
  * A fault to inject. Unless {@link #at} gives it a time, it comes again and again at times that the seed determines.
  *
  * <p>A target is {@code one}, {@code minority}, {@code majority}, {@code all}, {@code leader}, {@code follower}, a name
- * such as {@code n2}, or a list such as {@code leader,follower}. The seed decides where that leaves a choice. The words
- * {@code leader} and {@code follower} need {@link FaultTest#leader}.
+ * such as {@code n2}, or a list such as {@code leader,follower}. The words {@code leader} and {@code follower} need
+ * {@link FaultTest#leader}. With {@code one} or {@code minority}, the fault comes until it has met a leader and a
+ * follower, or each node if no leader is known.
  */
 public final class Fault {
     /** What a fault needs from the nodes and the machine. */
@@ -53,31 +54,32 @@ public final class Fault {
         }
     }
 
+    private record Timing(
+            @Nullable Duration start, @Nullable Duration length, boolean expectsReaction) {}
+
     private final Kind kind;
     private final String name;
     private final TargetSelector target;
     private final Function<TargetSelector, InjectableFault<NodeCluster>> injectable;
-    private final @Nullable Duration start;
-    private final @Nullable Duration length;
+    private final Timing timing;
 
     private Fault(
             Kind kind,
             String name,
             TargetSelector target,
             Function<TargetSelector, InjectableFault<NodeCluster>> injectable,
-            @Nullable Duration start,
-            @Nullable Duration length) {
+            Timing timing) {
         this.kind = kind;
         this.name = name;
         this.target = target;
         this.injectable = injectable;
-        this.start = start;
-        this.length = length;
+        this.timing = timing;
     }
 
     private static Fault create(
             Kind kind, String name, String target, Function<TargetSelector, InjectableFault<NodeCluster>> injectable) {
-        return new Fault(kind, name, new TargetSelector(target.replace(" ", "")), injectable, null, null);
+        return new Fault(
+                kind, name, new TargetSelector(target.replace(" ", "")), injectable, new Timing(null, null, true));
     }
 
     /** Ends the targets with SIGKILL, and starts them again with their data. */
@@ -177,7 +179,7 @@ public final class Fault {
     }
 
     private static MemberFault.MemberAction<NodeCluster> action(String name, Procedure<Node> code) {
-        return (cluster, member) -> Task.run(name + " on " + member, () -> code.accept(cluster.node(member)))
+        return (cluster, member) -> Task.run(name + " on " + member, () -> cluster.runOwnCode(member, code))
                 .await(Task.LIMIT);
     }
 
@@ -186,7 +188,7 @@ public final class Fault {
         if (time.isNegative()) {
             throw new IllegalArgumentException("the time of a fault cannot be negative: " + time);
         }
-        return new Fault(kind, name, target, injectable, time, length);
+        return with(new Timing(time, timing.length(), timing.expectsReaction()));
     }
 
     /** Returns this fault with a fixed length. Otherwise it lasts until the system has reacted. */
@@ -195,7 +197,28 @@ public final class Fault {
             throw new IllegalArgumentException(
                     "the action " + name + " has no length; Fault.of makes a fault with an end");
         }
-        return new Fault(kind, name, target, injectable, start, Plan.positive("the length of a fault", time));
+        return with(new Timing(timing.start(), Plan.positive("the length of a fault", time), timing.expectsReaction()));
+    }
+
+    /**
+     * Returns this fault for a system that rightly shows no reaction to it, such as one without a failover. The fault
+     * still waits for one, but the run can pass without it.
+     */
+    public Fault expectNoReaction() {
+        return with(new Timing(timing.start(), timing.length(), false));
+    }
+
+    /** This fault for the leader alone, and as brief as it can be. */
+    Fault brieflyAtTheLeader() {
+        return create(kind, name, "leader", injectable).lasting(Duration.ofMillis(1));
+    }
+
+    private Fault with(Timing newTiming) {
+        return new Fault(kind, name, target, injectable, newTiming);
+    }
+
+    boolean expectsReaction() {
+        return timing.expectsReaction();
     }
 
     Kind kind() {
@@ -222,16 +245,21 @@ public final class Fault {
         return target.expression().contains("leader") || target.expression().contains("follower");
     }
 
+    /** Whether the library chooses the targets, and may choose the leader as well as spare it. */
+    boolean leavesChoice() {
+        return target.expression().matches("minority|one(,one)*");
+    }
+
     InjectableFault<NodeCluster> on(List<String> nodes) {
         return injectable.apply(new TargetSelector(String.join(",", nodes)));
     }
 
     Optional<Duration> start() {
-        return Optional.ofNullable(start);
+        return Optional.ofNullable(timing.start());
     }
 
     Optional<Duration> length() {
-        return Optional.ofNullable(length);
+        return Optional.ofNullable(timing.length());
     }
 
     @Override

@@ -101,6 +101,24 @@ public final class FaultTest<C> {
     }
 
     /**
+     * Tells whether a node is ready: it has started or come back, and the next fault may hit another one. An exception
+     * or a timeout means that it is not. Without this, a node is ready when its ports accept.
+     */
+    public FaultTest<C> ready(Call<Node, Boolean> isReady) {
+        plan.isReady = isReady;
+        return this;
+    }
+
+    /**
+     * Names ports at which traffic may escape the faults, because it does not matter to the test. Such traffic
+     * otherwise makes the run undecided.
+     */
+    public FaultTest<C> allowBypass(String... portNames) {
+        plan.allowedBypasses.addAll(List.of(portNames));
+        return this;
+    }
+
+    /**
      * Names one of the checker's models or workloads, such as {@code register}, {@code list-append} or {@code bank}.
      */
     public FaultTest<C> model(String name) {
@@ -207,8 +225,8 @@ public final class FaultTest<C> {
      *
      * @throws AssertionError with the explanation, the seed and the page. Its message begins with {@code VIOLATION} if
      *     the history contradicts the model. It begins with {@code UNDECIDED} if the run proves nothing: too little has
-     *     succeeded, nothing shows that a fault has happened, a node does not serve again, or the thread was
-     *     interrupted.
+     *     succeeded, nothing shows that a fault has happened or that the system has reacted, a node does not come
+     *     back, or the thread was interrupted.
      * @throws IllegalStateException if the test has no operation or no model, or both a model and a workload
      */
     public Result run() {

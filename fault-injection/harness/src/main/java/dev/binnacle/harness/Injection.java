@@ -20,6 +20,14 @@ record Injection(Fault fault, List<String> targets, String leader, long beginNs)
     /** Such as {@code kill n2 (leader)}. */
     String label() {
         return fault.name() + " " + String.join(",", targets)
-                + (fault.needsLeader() ? " (" + fault.target().expression() + ")" : "");
+                + (fault.needsLeader() ? " (" + fault.target().expression() + ")" : role());
+    }
+
+    private String role() {
+        return leader.isEmpty() || !fault.leavesChoice() ? "" : hitsLeader() ? " (leader)" : " (follower)";
+    }
+
+    boolean hitsLeader() {
+        return targets.contains(leader);
     }
 }

@@ -1,52 +1,35 @@
 package dev.binnacle.harness;
 
 import dev.binnacle.harness.cluster.Suspension;
-import dev.binnacle.harness.network.Link;
-import dev.binnacle.harness.network.SocketTable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Nodes that are objects in this JVM. Nothing waits for a restart, because a start may wait for peers that are started
+ * Nodes that are objects in this JVM. A restart returns at once, because a start may wait for peers that are started
  * later.
  */
 final class JvmCluster<S> extends LoopbackCluster {
     /** A stop that waits for its disk is interrupted after this time. */
     private static final Duration STOP_WITHOUT_POWER = Duration.ofSeconds(10);
 
-    /** A proxy notes its port just after it has connected. */
-    private static final Duration CONNECTING = Duration.ofMillis(100);
-
     private static final int CAUSES_MAX = 5;
-
-    private record Connection(int callerPort, int nodePort, boolean isEstablished) {}
 
     private final Call<Node, S> start;
     private final Procedure<S> stop;
     private final Map<String, Task<S>> starts = new ConcurrentHashMap<>(); // of the nodes that should run
     private final Map<String, Task<?>> lastStops = new ConcurrentHashMap<>();
-    private final Set<Integer> portsOfDirectClients = ConcurrentHashMap.newKeySet();
-    private volatile boolean hasFaultsOfLinks;
-    private Set<Integer> earlierCallerPorts = Set.of();
 
     JvmCluster(long seed, Call<Node, S> start, Procedure<S> stop) {
         super(seed);
         this.start = start;
         this.stop = stop;
-    }
-
-    @Override
-    void prepare(Plan<?> plan, Workspace workspace) {
-        hasFaultsOfLinks = plan.faults.stream().anyMatch(Fault::affectsLinks);
     }
 
     @Override
@@ -115,47 +98,8 @@ final class JvmCluster<S> extends LoopbackCluster {
     }
 
     @Override
-    boolean tellsCallersApart() {
-        return hasFaultsOfLinks;
-    }
-
-    /** If clients and peers share a port, both get a relay. Then a direct connection is that of a peer. */
-    @Override
-    boolean needsRelayToTellCallersApart(int port) {
-        if (!isProxied(port)) {
-            portsOfDirectClients.add(port);
-        }
-        return !portsOfDirectClients.contains(port);
-    }
-
-    @Override
-    void prepareFaultOfLinks() {
-        earlierCallerPorts = connectionsToNodes().map(Connection::callerPort).collect(Collectors.toSet());
-    }
-
-    /** Linux still lists a connection for a minute after it has been closed. */
-    @Override
-    Optional<Bypass> findBypass(Set<Link> links) {
-        List<Connection> suspects = connectionsToNodes()
-                .filter(each -> each.isEstablished() || !earlierCallerPorts.contains(each.callerPort()))
-                .filter(each -> !hasCalledFrom(each.callerPort()))
-                .toList();
-        if (!suspects.isEmpty()) {
-            LockSupport.parkNanos(CONNECTING.toNanos());
-        }
-        return bypassOf(suspects.stream()
-                .filter(each -> !hasCalledFrom(each.callerPort()))
-                .map(Connection::nodePort)
-                .toList());
-    }
-
-    private Stream<Connection> connectionsToNodes() {
-        return SocketTable.read(ProcessHandle.current().pid(), "tcp").stream()
-                .filter(SocketTable.Entry::hasConnected)
-                .flatMap(socket -> Stream.of(
-                        new Connection(socket.localPort(), socket.remotePort(), socket.isEstablished()),
-                        new Connection(socket.remotePort(), socket.localPort(), socket.isEstablished())))
-                .filter(each -> isPortOfANode(each.nodePort()) && !portsOfDirectClients.contains(each.nodePort()));
+    boolean hasStarted(Node node) {
+        return server(node).isPresent();
     }
 
     @Override

@@ -1,10 +1,6 @@
 package dev.binnacle.harness;
 
-import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /** Asks nodes whether they lead, with the test's own code. */
 final class Leaders {
@@ -23,23 +19,9 @@ final class Leaders {
         if (isLeader == null) {
             return List.of();
         }
-        Map<String, Task<Boolean>> answers = new TreeMap<>();
-        nodes.stream()
-                .filter(cluster::isRunning)
-                .forEach(name -> answers.put(
-                        name, Task.call("asking " + name, () -> isLeader.apply(cluster.view(name, Node.Caller.TEST)))));
-        List<String> claimants = new ArrayList<>();
-        lastError = "";
-        answers.forEach((name, answer) -> {
-            try {
-                if (Boolean.TRUE.equals(answer.await(plan.timeout))) {
-                    claimants.add(name);
-                }
-            } catch (IOException e) {
-                lastError = String.valueOf(e.getMessage());
-            }
-        });
-        return List.copyOf(claimants);
+        Answers answers = Answers.ask(cluster, nodes, isLeader, plan.timeout);
+        lastError = answers.errors().values().stream().findFirst().orElse("");
+        return answers.affirming();
     }
 
     /** Why some node has given no answer the last time; empty if all have. */

@@ -1,7 +1,8 @@
 package dev.binnacle.harness;
 
+import dev.binnacle.harness.network.ClientNetwork;
+import dev.binnacle.harness.network.Link;
 import dev.binnacle.harness.network.MemberNetwork;
-import dev.binnacle.harness.network.ProxyNetwork;
 import dev.binnacle.harness.network.SocketTable;
 import dev.binnacle.harness.network.TcpProxy;
 import dev.binnacle.local.FreePort;
@@ -12,52 +13,63 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Nodes that share the loopback interface. They reach each other through proxies, which inject the faults of links. */
+/**
+ * Nodes that share the loopback interface. Relays inject the faults of links and of clients. In a test with such
+ * faults all callers get relays, so each connection that passes none is one that a fault may have missed.
+ */
 abstract class LoopbackCluster extends NodeCluster {
     static final String HOST = "127.0.0.1";
 
     private static final int PROBE_TIMEOUT_MS = 1_000;
 
-    private interface Allocation {
-        int port() throws IOException;
-    }
-
-    private final Map<List<String>, Integer> ports = new HashMap<>(); // guarded by this
-    private final Set<Integer> proxiedPorts = ConcurrentHashMap.newKeySet();
-    private final ProxyNetwork network;
+    private final Map<DirectTraffic.Port, Integer> ports = new ConcurrentHashMap<>();
+    private final Set<String> namesForClients = ConcurrentHashMap.newKeySet();
+    private final Set<String> announcedNames = ConcurrentHashMap.newKeySet();
+    private final DirectTraffic directTraffic = new DirectTraffic(relays()::hasCalledFrom);
+    private volatile Set<String> allowedBypasses = Set.of();
+    private volatile boolean hasFaultsOfLinks;
+    private volatile boolean hasFaultsOfTraffic;
 
     LoopbackCluster(long seed) {
         super(seed);
-        this.network = new ProxyNetwork(seed);
     }
 
-    private synchronized int once(List<String> purpose, Allocation allocation) {
-        try {
-            Integer port = ports.get(purpose);
-            if (port == null) {
-                port = allocation.port();
-                ports.put(purpose, port);
-            }
-            return port;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    @Override
+    void prepare(Plan<?> plan, Workspace workspace) throws IOException {
+        allowedBypasses = Set.copyOf(plan.allowedBypasses);
+        hasFaultsOfLinks = plan.faults.stream().anyMatch(Fault::affectsLinks);
+        hasFaultsOfTraffic = hasFaultsOfLinks || plan.faults.stream().anyMatch(Fault::affectsClients);
     }
 
-    /** The port of the one proxy for these callers in front of a port of the node. */
-    final int proxyPort(String callersName, TcpProxy.Callers callers, Node node, String name) {
-        proxiedPorts.add(port(node, name));
-        return once(
-                List.of(callersName, node.name(), name),
-                () -> network.addProxy(node.name(), port(node, name), callers));
+    /** Whether the nodes share the network of this JVM. */
+    boolean sharesNetwork() {
+        return true;
+    }
+
+    /** The node from which a connection to a relay comes, if it comes from one and {@link #knowsCallers}. */
+    Optional<String> memberOf(Socket caller) throws IOException {
+        return Optional.empty();
+    }
+
+    boolean knowsCallers() {
+        return false;
+    }
+
+    /** The ports of the nodes, and the callers that are known. */
+    DirectTraffic.Owners owners() {
+        Map<Integer, DirectTraffic.Port> byNumber = new HashMap<>();
+        ports.forEach((port, number) -> byNumber.put(number, port));
+        return new DirectTraffic.Owners(byNumber, Map.of());
     }
 
     @Override
@@ -67,7 +79,13 @@ abstract class LoopbackCluster extends NodeCluster {
 
     @Override
     final int port(Node node, String name) {
-        return once(List.of(node.name(), name), FreePort::next);
+        return ports.computeIfAbsent(new DirectTraffic.Port(node.name(), name), key -> {
+            try {
+                return FreePort.next();
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
     }
 
     @Override
@@ -75,76 +93,73 @@ abstract class LoopbackCluster extends NodeCluster {
         throw new IllegalArgumentException("only containers have exposed ports; name the port, as in port(\"client\")");
     }
 
+    /** Some systems know a node by its address, so each peer gets a port of its own only if a fault needs that. */
     @Override
     int peerPort(Node from, Node to, String name) {
-        return proxyPort(from.name(), socket -> Optional.of(from.name()), to, name);
+        if (!hasFaultsOfTraffic) {
+            return port(to, name);
+        }
+        return relayPort(from.name(), socket -> Optional.of(from.name()), to, port(to, name));
     }
 
-    /** The ports that the node has got by their names. */
-    final synchronized List<Integer> portsOf(Node node) {
-        return ports.entrySet().stream()
-                .filter(port ->
-                        port.getKey().size() == 2 && port.getKey().getFirst().equals(node.name()))
-                .map(Map.Entry::getValue)
+    @Override
+    boolean relaysClientsAt(String portName) {
+        return super.relaysClientsAt(portName)
+                || (hasFaultsOfLinks && sharesNetwork() && !allowedBypasses.contains(portName));
+    }
+
+    /** The search for a caller is slow, so it is made only at the ports that nodes can know. */
+    @Override
+    final TcpProxy.Callers callersOfClientRelay(Node.Caller caller, String portName) {
+        (caller == Node.Caller.ANNOUNCER ? announcedNames : namesForClients).add(portName);
+        return socket -> (announcedNames.contains(portName) ? memberOf(socket) : Optional.<String>empty())
+                .or(() -> Optional.of(ClientNetwork.CLIENTS));
+    }
+
+    /** The ports that the node has got, by their names. */
+    final Map<String, Integer> portsOf(Node node) {
+        Map<String, Integer> own = new TreeMap<>();
+        ports.forEach((port, number) -> {
+            if (port.node().equals(node.name())) {
+                own.put(port.name(), number);
+            }
+        });
+        return own;
+    }
+
+    /** A process in the network of the node. */
+    long pidInNetworkOf(Node node) {
+        return ProcessHandle.current().pid();
+    }
+
+    /** Where it can, it reads the table of sockets, which no server notices. */
+    @Override
+    final Map<Node, Map<String, Boolean>> probePorts() {
+        Map<Long, List<SocketTable.Entry>> tables = new HashMap<>();
+        Map<Node, Map<String, Boolean>> states = new HashMap<>();
+        for (Node node : nodes()) {
+            states.put(
+                    node,
+                    probePorts(node, () -> tables.computeIfAbsent(pidInNetworkOf(node), LoopbackCluster::listeners)));
+        }
+        return states;
+    }
+
+    private static List<SocketTable.Entry> listeners(long pid) {
+        return Stream.of("tcp", "udp")
+                .flatMap(protocol -> SocketTable.readListeners(pid, protocol).stream())
                 .toList();
     }
 
-    /** Whether peers reach this port of a node through a proxy. */
-    final boolean isProxied(int port) {
-        return proxiedPorts.contains(port);
-    }
-
-    final boolean isPortOfANode(int port) {
-        return nodes().stream().anyMatch(node -> portsOf(node).contains(port));
-    }
-
-    /**
-     * No relay carries UDP, so a node's port on which it receives datagrams is a bypass too.
-     *
-     * @param tcpPorts those at either end of the connections that have passed no relay
-     */
-    final synchronized Optional<Bypass> bypassOf(List<Integer> tcpPorts) {
-        Set<Integer> directPorts = new HashSet<>(tcpPorts);
-        SocketTable.read(ProcessHandle.current().pid(), "udp").stream()
-                .map(SocketTable.Entry::localPort)
-                .filter(this::isPortOfANode)
-                .forEach(directPorts::add);
-        Set<String> relayedNames = new HashSet<>();
-        Set<String> directNames = new TreeSet<>();
-        ports.forEach((purpose, port) -> {
-            if (directPorts.contains(port)) {
-                directNames.add(purpose.getLast());
-            } else if (isProxied(port)) {
-                relayedNames.add(purpose.getLast());
-            }
-        });
-        return directPorts.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Bypass(
-                        "traffic that passes no relay"
-                                + (directNames.isEmpty()
-                                        ? ""
-                                        : " at the port '" + String.join("', '", directNames) + "'"),
-                        !directNames.containsAll(relayedNames)));
-    }
-
-    /** Whether a connection from this port may be one that the library has made for somebody. */
-    final boolean hasCalledFrom(int port) {
-        return network.hasCalledFrom(port) || clientRelays().hasCalledFrom(port);
-    }
-
-    @Override
-    String explainSilentLinks() {
-        return "these nodes do not connect through the harness, or have learnt each other's own addresses; tell each"
-                + " node its peers with peerPort(...) or advertisedPort(...), or run the nodes as commands and as root";
-    }
-
-    @Override
-    Optional<String> doubtAboutEnd(Node node) {
-        return portsOf(node).stream()
-                .filter(LoopbackCluster::accepts)
-                .findFirst()
-                .map(port -> "its port " + port + " was still open, so its server has not ended");
+    Map<String, Boolean> probePorts(Node node, Supplier<List<SocketTable.Entry>> listeners) {
+        Map<String, Boolean> states = new TreeMap<>();
+        portsOf(node)
+                .forEach((name, port) -> states.put(
+                        name,
+                        SocketTable.isAvailable()
+                                ? listeners.get().stream().anyMatch(socket -> socket.localPort() == port)
+                                : accepts(port)));
+        return states;
     }
 
     private static boolean accepts(int port) {
@@ -157,12 +172,91 @@ abstract class LoopbackCluster extends NodeCluster {
     }
 
     @Override
-    public MemberNetwork network() {
-        return network;
+    Optional<String> doubtAboutEnd(Node node) {
+        return portsOf(node).values().stream()
+                .filter(LoopbackCluster::accepts)
+                .findFirst()
+                .map(port -> "its port " + port + " was still open, so its server has not ended");
     }
 
     @Override
-    void closeNetwork() throws IOException {
-        network.close();
+    void runOwnCode(String member, Procedure<Node> code) throws Exception {
+        if (hasFaultsOfTraffic && sharesNetwork()) {
+            directTraffic.disregard(owners(), () -> super.runOwnCode(member, code));
+        } else {
+            super.runOwnCode(member, code);
+        }
     }
+
+    @Override
+    final void beginWatchingTraffic(Fault fault) {
+        if (sharesNetwork()) {
+            directTraffic.begin(fault, owners());
+        }
+    }
+
+    @Override
+    final Optional<String> findBypass(Fault fault, Set<Link> links) {
+        return fault.affectsClients() ? findBypassOfClients(fault) : findBypassOfLinks(fault, links);
+    }
+
+    private Optional<String> findBypassOfClients(Fault fault) {
+        if (!sharesNetwork()) {
+            return Optional.empty();
+        }
+        return describe(
+                directTraffic.portNames(
+                        fault,
+                        owners(),
+                        (caller, port) -> caller.equals(ClientNetwork.CLIENTS)
+                                || (caller.equals(DirectTraffic.UNKNOWN_CALLER)
+                                        && namesForClients.contains(port.name()))),
+                "it has missed traffic that passes no relay at the port '%s'; let the nodes announce the address of"
+                        + " forClients(), or run them as commands and as root; if only nodes connect directly, add %s");
+    }
+
+    private Optional<String> findBypassOfLinks(Fault fault, Set<Link> links) {
+        Set<String> direct = new TreeSet<>();
+        if (sharesNetwork()) {
+            DirectTraffic.Owners owners = owners();
+            direct.addAll(DirectTraffic.udpPortNames(owners));
+            direct.addAll(directTraffic.portNames(
+                    fault,
+                    owners,
+                    (caller, port) -> caller.equals(DirectTraffic.UNKNOWN_CALLER)
+                            || links.contains(new Link(caller, port.node()))));
+        }
+        return describe(
+                        direct,
+                        "it has missed traffic that passes no relay at the port '%s'; give it a peerPort(...), or run"
+                                + " the nodes as commands and as root; if that traffic may go on, add %s")
+                .or(() -> describe(
+                        knowsCallers() ? Set.of() : announcedNames,
+                        "the nodes know the address for clients of the port '%s', where it cannot tell them from"
+                                + " clients; run them as commands; if they do not call each other there, add %s"));
+    }
+
+    /** @param format gets the names, and the call that allows them */
+    private Optional<String> describe(Set<String> portNames, String format) {
+        Set<String> names = new TreeSet<>(portNames);
+        names.removeAll(allowedBypasses);
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of(format.formatted(
+                        String.join("', '", names), "allowBypass(\"" + String.join("\", \"", names) + "\")"));
+    }
+
+    @Override
+    String explainSilentLinks() {
+        return "these nodes do not connect through the harness, or have learnt each other's own addresses; tell each"
+                + " node its peers with peerPort(...) or advertisedPort(...), or run the nodes as commands and as root";
+    }
+
+    @Override
+    public MemberNetwork network() {
+        return relays();
+    }
+
+    @Override
+    void closeNetwork() throws IOException {}
 }

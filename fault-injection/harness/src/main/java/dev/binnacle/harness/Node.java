@@ -10,7 +10,9 @@ public final class Node {
     enum Caller {
         NODE,
         CLIENT,
-        /** The test's questions to a node, which no fault of clients hits. */
+        /** A node that tells its clients where to connect. Its peers may use these addresses too. */
+        ANNOUNCER,
+        /** The test's own code while a fault of clients is active, which must not hit it. */
         TEST
     }
 
@@ -46,7 +48,8 @@ public final class Node {
      * operations get it anyway; a node that tells its clients where to connect must announce these addresses.
      */
     public Node forClients() {
-        return cluster.view(name(), Caller.CLIENT);
+        return cluster.view(
+                name(), caller == Caller.NODE || caller == Caller.ANNOUNCER ? Caller.ANNOUNCER : Caller.CLIENT);
     }
 
     /**
@@ -58,7 +61,7 @@ public final class Node {
 
     /** The host at which the test reaches the node. Commands and nodes in the JVM must listen there. */
     public String host() {
-        return caller == Caller.NODE ? cluster.host() : LoopbackCluster.HOST;
+        return cluster.hostFor(caller, this);
     }
 
     /**
@@ -66,12 +69,12 @@ public final class Node {
      * port.
      */
     public int port(String name) {
-        return cluster.portFor(caller, this, cluster.port(this, name));
+        return cluster.portFor(caller, this, name, cluster.port(this, name));
     }
 
     /** The port at which the test reaches an exposed port of a container. */
     public int port(int exposedPort) {
-        return cluster.portFor(caller, this, cluster.mappedPort(this, exposedPort));
+        return cluster.portFor(caller, this, Integer.toString(exposedPort), cluster.mappedPort(this, exposedPort));
     }
 
     /** {@link #host} and {@link #port(String)}, with a colon between them. */

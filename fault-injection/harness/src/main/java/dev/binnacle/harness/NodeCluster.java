@@ -1,15 +1,21 @@
 package dev.binnacle.harness;
 
 import dev.binnacle.harness.cluster.Cluster;
+import dev.binnacle.harness.network.ClientNetwork;
 import dev.binnacle.harness.network.Link;
+import dev.binnacle.harness.network.LinkImpairment;
+import dev.binnacle.harness.network.ProxyNetwork;
+import dev.binnacle.harness.network.TcpProxy;
 import dev.binnacle.local.Directories;
 import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.local.Shell;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +32,14 @@ abstract class NodeCluster extends Cluster {
     private final Map<String, Path> logs = new ConcurrentHashMap<>();
     private final Map<List<Object>, Node> views = new ConcurrentHashMap<>();
     private final Set<String> dying = ConcurrentHashMap.newKeySet();
-    private final ClientRelays clientRelays;
+    private final ProxyNetwork relays;
+    private final Map<List<Object>, Integer> relayPorts = new HashMap<>(); // guarded by itself
+    private final Map<Object, Map<String, LinkImpairment>> clientImpairmentsByFault = new LinkedHashMap<>();
     private volatile boolean hasFaultsOfClients;
+    private volatile boolean areClientsImpaired;
 
     NodeCluster(long seed) {
-        this.clientRelays = new ClientRelays(seed);
+        this.relays = new ProxyNetwork(seed);
     }
 
     /** Creates the nodes with their directories, and starts all of them at once. */
@@ -76,17 +85,30 @@ abstract class NodeCluster extends Cluster {
     /** @throws IOException if a fault of links would have no effect */
     void prepareFaultOfLinks() throws IOException {}
 
-    /**
-     * Connections between nodes that a fault of links does not reach.
-     *
-     * @param leavesAPortRelayed whether some kind of port, such as "quorum", is reached only through relays
-     */
-    record Bypass(String description, boolean leavesAPortRelayed) {}
+    /** Called before a fault of links or of clients begins. */
+    void beginWatchingTraffic(Fault fault) {}
 
-    /** Looks for a bypass of an active fault of these links. */
-    Optional<Bypass> findBypass(Set<Link> links) {
+    /**
+     * Describes traffic that an active fault should have met and has not, with the remedy.
+     *
+     * @param links those that the fault impairs
+     */
+    Optional<String> findBypass(Fault fault, Set<Link> links) {
         return Optional.empty();
     }
+
+    /** Runs the code of a fault of the test's own, whose connections are neither a client's nor a peer's. */
+    void runOwnCode(String member, Procedure<Node> code) throws Exception {
+        code.accept(node(member));
+    }
+
+    /** Whether the start of a node that runs has returned. */
+    boolean hasStarted(Node node) {
+        return true;
+    }
+
+    /** For each node, and by the name of each of its ports, whether that accepts now. */
+    abstract Map<Node, Map<String, Boolean>> probePorts();
 
     /** The likely reason why a fault of links has met no traffic. */
     String explainSilentLinks() {
@@ -110,34 +132,84 @@ abstract class NodeCluster extends Cluster {
 
     abstract Optional<Object> server(Node node);
 
-    /** Whether the test's own connections may have to pass relays, although it has no faults of clients. */
-    boolean tellsCallersApart() {
-        return false;
-    }
-
     /** The node with the addresses for a caller. */
     final Node view(String name, Node.Caller caller) {
-        boolean isRelayed = caller != Node.Caller.NODE
-                && (tellsCallersApart() || (hasFaultsOfClients && caller == Node.Caller.CLIENT));
-        return isRelayed
-                ? views.computeIfAbsent(
-                        List.of(name, caller), key -> new Node(this, node(name).number(), caller))
-                : node(name);
+        return caller == Node.Caller.NODE
+                ? node(name)
+                : views.computeIfAbsent(
+                        List.of(name, caller), key -> new Node(this, node(name).number(), caller));
+    }
+
+    /** For the test's questions. If possible it has the clients' addresses, with which a test may compare answers. */
+    final Node viewForQuestions(String name) {
+        return view(name, areClientsImpaired ? Node.Caller.TEST : Node.Caller.CLIENT);
+    }
+
+    String hostFor(Node.Caller caller, Node node) {
+        return caller != Node.Caller.NODE && hasFaultsOfClients ? LoopbackCluster.HOST : host();
     }
 
     /** The port at which a caller reaches this port of the node. */
-    final int portFor(Node.Caller caller, Node node, int port) {
-        boolean isRelayed = caller != Node.Caller.NODE
-                && ((hasFaultsOfClients && caller == Node.Caller.CLIENT) || needsRelayToTellCallersApart(port));
-        return isRelayed ? clientRelays.port(caller, node.name(), new InetSocketAddress(host(), port)) : port;
+    final int portFor(Node.Caller caller, Node node, String name, int port) {
+        if (caller == Node.Caller.NODE || !relaysClientsAt(name)) {
+            return port;
+        }
+        return caller == Node.Caller.TEST
+                ? relayPort(caller.name(), socket -> Optional.of(caller.name()), node, port)
+                : relayPort(ClientNetwork.CLIENTS, callersOfClientRelay(caller, name), node, port);
     }
 
-    boolean needsRelayToTellCallersApart(int port) {
-        return false;
+    boolean relaysClientsAt(String portName) {
+        return hasFaultsOfClients;
     }
 
-    final ClientRelays clientRelays() {
-        return clientRelays;
+    /** Called whenever somebody gets the port of a relay for clients. */
+    TcpProxy.Callers callersOfClientRelay(Node.Caller caller, String portName) {
+        return socket -> Optional.of(ClientNetwork.CLIENTS);
+    }
+
+    /** The port of the one relay for these callers in front of a port of the node. */
+    final int relayPort(String callersName, TcpProxy.Callers callers, Node node, int port) {
+        synchronized (relayPorts) {
+            return relayPorts.computeIfAbsent(List.of(callersName, port), key -> {
+                try {
+                    return relays.addMirror(node.name(), new InetSocketAddress(host(), port), callers);
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+        }
+    }
+
+    final ProxyNetwork relays() {
+        return relays;
+    }
+
+    /** Lets the relays refuse and accept as the nodes do now. */
+    final void refreshRelays() {
+        try {
+            relays.refreshMirrors();
+        } catch (IOException taken) {
+            // The relay goes on trying to open its port.
+        }
+    }
+
+    ClientNetwork clientNetwork() {
+        return relays;
+    }
+
+    /** Replaces the impairments of a fault. If two faults impair the clients of one node, the later one applies. */
+    final void impairClients(Object fault, Map<String, LinkImpairment> impairments) throws IOException {
+        clientImpairmentsByFault.put(fault, impairments);
+        clientImpairmentsByFault.values().removeIf(Map::isEmpty);
+        Map<String, LinkImpairment> all = new HashMap<>();
+        clientImpairmentsByFault.values().forEach(all::putAll);
+        areClientsImpaired = !all.isEmpty();
+        clientNetwork().setClientImpairments(all);
+    }
+
+    final boolean areClientsImpaired() {
+        return areClientsImpaired;
     }
 
     @Override
@@ -201,7 +273,7 @@ abstract class NodeCluster extends Cluster {
         })));
         List<String> failures = new ArrayList<>();
         stops.forEach(stop -> await(stop, failures));
-        await(Task.run("the removal of the relays", clientRelays::close), failures);
+        await(Task.run("the removal of the relays", relays::close), failures);
         await(Task.run("the removal of the network", this::closeNetwork), failures);
         await(Task.run("the removal of the disks", this::closeVolumes), failures);
         return failures;

@@ -13,27 +13,30 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-/**
- * The nemesis of a test. It collects the evidence that each fault has happened, and never hits another node in place
- * of a leader that it does not know.
- */
+/** The nemesis of a test. It collects the evidence that each fault has happened. */
 final class NodeNemesis extends Nemesis<NodeCluster> {
     private static final long POLL_INTERVAL_MS = 100;
+
+    /** Beyond one for each node, a fault gets so many attempts to cover the roles. */
+    private static final int SPARE_ATTEMPTS = 2;
 
     /** What is known about one entry of the schedule so far. */
     private static final class Progress {
         final Schedule.Entry entry;
         Injection injection;
+        List<String> eligible = List.of();
         Reaction.Outcome reaction = Reaction.Outcome.NONE_EXPECTED;
+        boolean hasMissedClients;
         long startNs;
         long endNs;
 
@@ -46,24 +49,31 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
     private final Plan<?> plan;
     private final NodeCluster cluster;
     private final Clients<?> clients;
+    private final Recovery recovery;
     private final RunClock clock;
     private final Evidence evidence;
-    private final Leaders leaders;
     private final Random random;
+    private final ClientLoad load;
+    private final Targets targets;
     private final FaultTable table;
     private final IdentityHashMap<ScheduledFault, Progress> progress = new IdentityHashMap<>();
+    private final List<Fault> active = new ArrayList<>();
+    private final Set<Fault> awaitedInVain = new HashSet<>();
+    private final Set<Fault> futile = new HashSet<>(); // a repetition could not mend what they have shown
+    private String lastLabel = "";
     private long beginNs;
-    private boolean hasMissedLeader;
 
-    NodeNemesis(Plan<?> plan, NodeCluster cluster, Clients<?> clients, RunClock clock, Evidence evidence) {
-        super(new FaultContext<>(cluster, Optional::empty, new Random(plan.seed)), clock);
+    NodeNemesis(Plan<?> plan, Clients<?> clients, Recovery recovery, RunClock clock, Evidence evidence) {
+        super(new FaultContext<>(clients.cluster(), Optional::empty, new Random(plan.seed)), clock);
         this.plan = plan;
-        this.cluster = cluster;
+        this.cluster = clients.cluster();
         this.clients = clients;
+        this.recovery = recovery;
         this.clock = clock;
         this.evidence = evidence;
-        this.leaders = new Leaders(plan, cluster);
         this.random = new Random(new SplittableRandom(plan.seed).nextLong()); // similar seeds would begin alike
+        this.load = new ClientLoad(plan, clients);
+        this.targets = new Targets(plan, clients, clock, load, random);
         this.table = new FaultTable(clients.activity());
     }
 
@@ -72,48 +82,143 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
      * is: its next step may be what restores service.
      */
     FaultTable run(HistoryFile history) {
-        List<Schedule.Entry> entries = Schedule.draw(plan.faults, plan.duration, random);
-        entries.forEach(entry -> progress.put(entry.scheduled(), new Progress(entry)));
         beginNs = clock.nowNs();
-        run(
-                entries.stream().map(Schedule.Entry::scheduled).toList(),
-                plan.faults.stream().allMatch(fault -> fault.start().isEmpty()));
+        beginSample();
+        List<Fault> round = new ArrayList<>(
+                plan.faults.stream().filter(fault -> fault.start().isEmpty()).toList());
+        Collections.shuffle(round, random);
+        if (round.size() < plan.faults.size()) {
+            play(Schedule.draw(plan.faults, plan.duration, random), false);
+            round.forEach(this::coverRoles);
+        } else {
+            round.forEach(this::coverRoles);
+            repeatUntilTheEnd(round);
+        }
         healingErrors().forEach(evidence::addProblem);
-        faultRecords().forEach(record -> report(record, history));
+        FaultJudge.judge(
+                faultRecords().stream()
+                        .flatMap(record -> report(record, history).stream())
+                        .toList(),
+                evidence);
         return table;
+    }
+
+    private void play(List<Schedule.Entry> entries, boolean waits) {
+        entries.forEach(entry -> progress.put(entry.scheduled(), new Progress(entry)));
+        run(entries.stream().map(Schedule.Entry::scheduled).toList(), waits);
+    }
+
+    /** No other fault comes in between, because it could move an unknown leader to a node that has had its turn. */
+    private void coverRoles(Fault fault) {
+        int attemptsMax = cluster.members().size() + SPARE_ATTEMPTS;
+        for (int attempt = 0; attempt < attemptsMax && mayRepeat(fault) && !isCovered(fault); attempt++) {
+            play(List.of(Schedule.next(fault, random)), true);
+        }
+        if (mayRepeat(fault) && !isCovered(fault)) {
+            evidence.addProblem("'" + fault + "' has not met each role in " + attemptsMax
+                    + " attempts; name its targets, such as leader or n1");
+        }
+        if (mayRepeat(fault) && hasOutwaitedAFailover(fault)) {
+            play(List.of(Schedule.next(fault.brieflyAtTheLeader(), random)), true);
+        }
+    }
+
+    /** Then it has not tried a leader that is back before the others notice, as under a supervisor. */
+    private boolean hasOutwaitedAFailover(Fault fault) {
+        return fault.kind().endsNodes()
+                && fault.length().isEmpty()
+                && progress.values().stream()
+                        .map(each -> each.injection)
+                        .anyMatch(each ->
+                                each.fault().equals(fault) && each.targets().equals(List.of(each.leader())));
+    }
+
+    private boolean isCovered(Fault fault) {
+        return progress.values().stream().anyMatch(each -> each.entry.fault().equals(fault) && each.startNs > 0)
+                && (!fault.leavesChoice() || targets.coverageOf(fault).isComplete());
+    }
+
+    private boolean mayRepeat(Fault fault) {
+        return !futile.contains(fault) && !recovery.hasFailed() && clients.mayWaitUntil(Long.MAX_VALUE);
+    }
+
+    private void repeatUntilTheEnd(List<Fault> round) {
+        while (round.stream().anyMatch(this::mayRepeat) && hasTimeLeft()) {
+            Collections.shuffle(round, random);
+            for (Fault fault : round) {
+                if (mayRepeat(fault) && hasTimeLeft()) {
+                    play(List.of(Schedule.next(fault, random)), true);
+                }
+            }
+        }
+    }
+
+    /** Waits for the system do not count, until they would double the length of the test. */
+    private boolean hasTimeLeft() {
+        long plannedNs = progress.keySet().stream()
+                .mapToLong(scheduled -> scheduled.atNs() + scheduled.durationNs())
+                .sum();
+        return plannedNs < plan.duration.toNanos() && !isOverdue();
+    }
+
+    private boolean isOverdue() {
+        return clock.nowNs() - beginNs > 2 * plan.duration.toNanos();
+    }
+
+    private void beginSample() {
+        try {
+            load.beginSample();
+        } catch (IOException e) {
+            evidence.addProblem("the requests of the clients cannot be counted: " + e.getMessage(), e);
+        }
     }
 
     private Progress progressOf(ScheduledFault scheduled) {
         return Objects.requireNonNull(progress.get(scheduled));
     }
 
-    /** Waits for reactions would otherwise multiply the length of a test. */
+    /** A fault without a time waits for the nodes, also beside faults that have one. */
     @Override
     protected boolean isSuperfluous(ScheduledFault scheduled) {
-        return progressOf(scheduled).entry.isRepetition() && clock.nowNs() - beginNs > 2 * plan.duration.toNanos();
+        Schedule.Entry entry = progressOf(scheduled).entry;
+        if (entry.fault().start().isPresent()) {
+            return false;
+        }
+        boolean mayHoldNodes =
+                active.stream().anyMatch(fault -> !fault.affectsClients() && fault.kind() != Fault.Kind.DELAY);
+        boolean hasWaited = lastLabel.isEmpty()
+                || plan.faults.stream().allMatch(fault -> fault.start().isEmpty());
+        return (entry.isRepetition() && isOverdue())
+                || !(hasWaited || mayHoldNodes || withScheduleHeld(() -> recovery.awaitNodes(lastLabel)));
     }
 
     @Override
     protected InjectableFault<NodeCluster> prepare(ScheduledFault scheduled) throws IOException {
         Progress due = progressOf(scheduled);
         Fault fault = due.entry.fault();
-        String leader = fault.needsLeader() ? awaitLeader() : leaderThatMayBeLost(fault);
-        List<String> candidates = new ArrayList<>(cluster.members());
-        Collections.shuffle(candidates, random);
-        List<String> running = candidates.stream().filter(cluster::isRunning).toList();
-        candidates.sort(Comparator.comparing(name -> !running.contains(name)));
-        List<String> targets =
-                fault.target().select(candidates, leader).stream().sorted().toList();
-        if (fault.kind() == Fault.Kind.POWER_CUT) {
-            requireData(targets);
+        Targets.Choice choice;
+        try {
+            choice = targets.choose(fault);
+            if (fault.kind() == Fault.Kind.POWER_CUT) {
+                requireData(choice.injection().targets());
+            }
+            if (fault.affectsLinks()) {
+                cluster.prepareFaultOfLinks();
+            }
+        } catch (IOException e) {
+            futile.add(fault);
+            throw e;
+        } finally {
+            holdScheduleAt(scheduled.atNs());
         }
-        if (fault.affectsLinks()) {
-            cluster.prepareFaultOfLinks();
+        if (fault.affectsLinks() || fault.affectsClients()) {
+            cluster.beginWatchingTraffic(fault);
         }
-        due.injection = new Injection(fault, targets, leader, 0);
+        due.injection = choice.injection();
+        due.eligible = choice.eligible();
         due.startNs = mark();
         clients.activity().endCalm();
-        return fault.on(targets);
+        return fault.on(due.injection.targets());
     }
 
     private long mark() {
@@ -123,8 +228,8 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
     }
 
     /** Otherwise the power cut would be a mere kill. */
-    private void requireData(List<String> targets) throws IOException {
-        for (String target : targets) {
+    private void requireData(List<String> nodes) throws IOException {
+        for (String target : nodes) {
             try (Stream<Path> files = Files.list(cluster.node(target).directory())) {
                 if (files.findAny().isEmpty()) {
                     throw new IOException(
@@ -134,64 +239,60 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
         }
     }
 
-    private String leaderThatMayBeLost(Fault fault) {
-        List<String> claimants = fault.kind().separatesNodes() && fault.length().isEmpty()
-                ? withScheduleHeld(() -> leaders.claimantsAmong(cluster.members()))
-                : List.of();
-        return claimants.size() == 1 ? claimants.getFirst() : "";
-    }
-
-    private String awaitLeader() throws IOException {
-        long endNs = clock.nowNs() + (hasMissedLeader ? 0 : plan.recoveryTimeout.toNanos());
-        List<String> claimants = withScheduleHeld(() -> {
-            List<String> found = leaders.claimantsAmong(cluster.members());
-            while (found.size() != 1 && clients.mayWaitUntil(endNs)) {
-                clock.waitMs(POLL_INTERVAL_MS);
-                found = leaders.claimantsAmong(cluster.members());
-            }
-            return found;
-        });
-        if (claimants.size() != 1) {
-            hasMissedLeader = true;
-            throw new IOException((claimants.isEmpty() ? "no node is the leader" : claimants + " all claim to lead")
-                    + (leaders.lastError().isEmpty() ? "" : "; " + leaders.lastError()));
-        }
-        return claimants.getFirst();
-    }
-
     /** A slow start or stop must not shorten the faults that follow it. */
     @Override
     protected void afterInjection(ScheduledFault scheduled, InjectableFault<NodeCluster> fault, long injectedNs) {
-        Progress active = progressOf(scheduled);
-        active.injection = active.injection.begunAt(clock.nowNs());
+        Progress begun = progressOf(scheduled);
+        if (begun.injection.kind().endsNodes()) {
+            cluster.refreshRelays();
+        }
+        begun.injection = begun.injection.begunAt(clock.nowNs());
         if (scheduled.durationNs() == 0) {
-            active.endNs = mark();
+            end(begun);
         } else {
+            active.add(begun.entry.fault());
             clients.countActiveFault(1);
         }
+        if (!begun.entry.fault().affectsClients()) {
+            targets.coverageOf(begun.entry.fault()).add(begun.injection, begun.eligible);
+        }
         holdScheduleAt(scheduled.atNs());
+    }
+
+    private void end(Progress ended) {
+        ended.endNs = mark();
+        lastLabel = "'" + ended.injection.label() + "'";
     }
 
     @Override
     protected Verification beforeHealing(
             ScheduledFault scheduled, InjectableFault<NodeCluster> fault, Verification injected) {
-        Progress active = progressOf(scheduled);
-        Injection injection = active.injection;
+        Progress ending = progressOf(scheduled);
+        Injection injection = ending.injection;
         if (injection.fault().length().isEmpty() && injected.isVerified()) {
-            active.reaction = withScheduleHeld(() -> awaitReaction(injection, fault));
+            ending.reaction = withScheduleHeld(() -> awaitReaction(injection, fault));
         }
-        Verification happened = effectOf(fault)
-                .map(effect -> injected.and(effect.isVerified() ? effect : explained(effect, injection)))
+        Verification effect = effectOf(fault)
+                .map(met -> injected.and(explained(met, injection)))
                 .orElse(injected);
-        Optional<String> doubt = fault instanceof LinkFault<NodeCluster> links
-                ? cluster.findBypass(links.links()).flatMap(bypass -> doubtAbout(bypass, injection))
-                : doubtAboutAbsence(injection);
+        Optional<String> doubt = doubtAbout(injection, fault);
+        ending.hasMissedClients = injection.fault().affectsClients() && doubt.isEmpty() && !effect.isVerified();
+        Verification happened =
+                doubt.map(text -> effect.and(Verification.of(false, text))).orElse(effect);
+        if (injection.fault().affectsClients() && happened.isVerified()) {
+            targets.coverageOf(injection.fault()).add(injection, ending.eligible);
+        }
+        boolean mayFindClients = ending.hasMissedClients && load.hasSeenClients();
+        if ((!happened.isVerified() && !mayFindClients) || ending.reaction.finding() == Reaction.Finding.NO_FAILOVER) {
+            futile.add(injection.fault());
+        }
         if (injection.kind().endsNodes()) {
             clients.ledger().protectAfterRestart(clock.nowNs());
         }
-        return doubt.map(text -> happened.and(Verification.of(false, text))).orElse(happened);
+        return happened;
     }
 
+    /** A fault waits for a reaction that it does not need only once. */
     private Reaction.Outcome awaitReaction(Injection injection, InjectableFault<NodeCluster> fault) {
         long endNs = injection.beginNs() + plan.reactionTimeout.toNanos();
         while (!effectOf(fault).map(Verification::isVerified).orElse(true)) {
@@ -200,32 +301,41 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
             }
             clock.waitMs(5 * POLL_INTERVAL_MS);
         }
-        return new Reaction(plan, cluster, clients, clock, injection).await();
-    }
-
-    private Verification explained(Verification noEffect, Injection injection) {
-        String cause = injection.fault().affectsLinks()
-                ? cluster.explainSilentLinks()
-                : "connect to the address of the node that connect gets, and let a node that announces its address"
-                        + " announce that of node.forClients()";
-        return Verification.of(false, noEffect.evidence() + ", so " + cause);
-    }
-
-    /**
-     * Some systems, such as ZooKeeper, announce their own address for one of their ports. Then the fault has still
-     * happened if it has reached another port, and the clients have felt a partition.
-     */
-    private Optional<String> doubtAbout(NodeCluster.Bypass bypass, Injection injection) {
-        boolean wasFelt = injection.kind() == Fault.Kind.DELAY
-                || cluster.members().stream()
-                        .anyMatch(node -> clients.activity().isDisturbed(node, injection.beginNs()));
-        if (bypass.leavesAPortRelayed() && wasFelt) {
-            evidence.addNotJudged("faults of " + bypass.description());
-            return Optional.empty();
+        Reaction.Outcome outcome = new Reaction(plan, cluster, clients, clock, injection)
+                .await(!awaitedInVain.contains(injection.fault()));
+        if (clock.nowNs() >= endNs) {
+            awaitedInVain.add(injection.fault());
         }
-        return Optional.of("it has missed " + bypass.description()
-                + "; give it a peerPort(...), or run the nodes as commands and as root if they use UDP or learn each"
-                + " other's own addresses");
+        return outcome;
+    }
+
+    private Verification explained(Verification effect, Injection injection) {
+        if (injection.fault().affectsLinks()) {
+            return effect.isVerified()
+                    ? effect
+                    : Verification.of(false, effect.evidence() + ", so " + cluster.explainSilentLinks());
+        }
+        try {
+            return load.hasSeenClientsAt(injection.targets()) && effect.isVerified()
+                    ? effect
+                    : Verification.of(
+                            false,
+                            effect.evidence()
+                                    + ", and the calls do not go through it; choose a target that has clients,"
+                                    + " connect to the address of the node that connect gets, and let a node that"
+                                    + " announces its address announce that of node.forClients()");
+        } catch (IOException e) {
+            return Verification.of(false, "check failed: " + e.getMessage());
+        }
+    }
+
+    private Optional<String> doubtAbout(Injection injection, InjectableFault<NodeCluster> fault) {
+        if (fault instanceof LinkFault<NodeCluster> links) {
+            return cluster.findBypass(injection.fault(), links.links());
+        }
+        return injection.fault().affectsClients()
+                ? cluster.findBypass(injection.fault(), Set.of()).or(() -> doubtAboutAbsence(injection))
+                : doubtAboutAbsence(injection);
     }
 
     /** Clients may turn to another node by themselves. Otherwise they must miss a node that is gone. */
@@ -246,7 +356,9 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
 
     @Override
     protected void afterHealing(ScheduledFault scheduled, FaultRecord.AffectedTargets affected, boolean isHealed) {
-        progressOf(scheduled).endNs = mark();
+        end(progressOf(scheduled));
+        active.remove(progressOf(scheduled).entry.fault());
+        beginSample();
         clients.countActiveFault(-1);
         holdScheduleAt(scheduled.atNs() + scheduled.durationNs());
     }
@@ -258,22 +370,22 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
 
     @Override
     protected boolean awaitService() {
-        boolean isServing = clients.awaitService().isEmpty();
+        boolean isServing = recovery.awaitService(lastLabel);
         if (isServing) {
             clients.activity().beginCalm();
+            beginSample();
         }
         return isServing;
     }
 
-    private void report(FaultRecord record, HistoryFile history) {
+    private Optional<FaultJudge.Trial> report(FaultRecord record, HistoryFile history) {
         Progress done = progressOf(record.scheduled());
         if (!record.isInjected()) {
             evidence.addProblem("'" + done.entry.fault() + "' could not be injected: " + record.skipReason());
-            return;
+            return Optional.empty();
         }
         String label = done.injection.label();
         Verification happened = Objects.requireNonNull(record.verifications().injected());
-        Verification healed = record.verifications().healed();
         history.addFault(label, record.injectedNs(), record.healedNs());
         table.add(
                 label,
@@ -282,15 +394,11 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
                 (happened.isVerified() ? "" : "NOT SHOWN: ")
                         + happened.evidence()
                         + (done.reaction.text().isEmpty() ? "" : "; " + done.reaction.text()));
-        if (!happened.isVerified()) {
-            evidence.addProblem("nothing shows that '" + label + "' has happened: " + happened.evidence());
-        } else if (healed != null && !healed.isVerified()) {
-            evidence.addProblem("'" + label + "' has not ended as it should: " + healed.evidence());
-        } else if (done.reaction.lacksElection()) {
-            evidence.addProblem("no other node became the leader during '" + label
-                    + "'; raise reactionTimeout, or give the fault a length if your system holds no elections");
-        } else if (done.reaction.isMissing()) {
-            evidence.addNotJudged("a reaction to '" + label + "' that takes longer than reactionTimeout");
-        }
+        return Optional.of(new FaultJudge.Trial(
+                done.injection,
+                happened,
+                done.hasMissedClients,
+                record.verifications().healed(),
+                done.reaction.finding()));
     }
 }

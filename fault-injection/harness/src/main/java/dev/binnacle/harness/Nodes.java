@@ -44,7 +44,12 @@ public final class Nodes {
      * @param command returns the program and its arguments, for each start of a node
      */
     public static Nodes ofCommand(int count, Call<Node, List<String>> command) {
-        return new Nodes(Kind.COMMAND, count, seed -> new CommandCluster(seed, command));
+        return ofCommand(count, command, true);
+    }
+
+    /** @param mayUseRoot false to run as a user without root does */
+    static Nodes ofCommand(int count, Call<Node, List<String>> command, boolean mayUseRoot) {
+        return new Nodes(Kind.COMMAND, count, seed -> new CommandCluster(seed, command, mayUseRoot));
     }
 
     Kind kind() {

@@ -8,9 +8,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -22,12 +24,16 @@ final class Plan<C> {
     final Call<Node, C> connect;
     final List<FaultTest.Operation<C>> operations = new ArrayList<>();
     final List<Fault> faults = new ArrayList<>();
+    final Set<String> allowedBypasses = new HashSet<>();
     Procedure<C> setUp = client -> {};
     FaultTest.@Nullable Operation<C> finalRead;
     Predicate<Exception> hadNoEffect = exception -> false;
 
     @Nullable
     Call<Node, Boolean> isLeader;
+
+    @Nullable
+    Call<Node, Boolean> isReady;
 
     String model = "";
 

@@ -14,9 +14,21 @@ final class Reaction {
 
     private static final long POLL_INTERVAL_MS = 100;
 
-    /** @param text for the table of faults; empty if no reaction is to be expected */
-    record Outcome(boolean isMissing, boolean lacksElection, String text) {
-        static final Outcome NONE_EXPECTED = new Outcome(false, false, "");
+    enum Finding {
+        /** The test does not depend on a reaction. */
+        NOT_NEEDED,
+        REACTED,
+        /** The other nodes answer, and nothing shows that they have noticed the fault. */
+        UNNOTICED,
+        /** Only a minority was left, and it has not taken over. */
+        NO_MAJORITY,
+        /** Half of the nodes or more were left, and they have not taken over. */
+        NO_FAILOVER
+    }
+
+    /** @param text for the table of faults; empty if nothing was awaited */
+    record Outcome(Finding finding, String text) {
+        static final Outcome NONE_EXPECTED = new Outcome(Finding.NOT_NEEDED, "");
     }
 
     private final Plan<?> plan;
@@ -25,6 +37,8 @@ final class Reaction {
     private final Leaders leaders;
     private final Injection injection;
     private final List<String> rest;
+    private final List<String> lost;
+    private final boolean needsReaction;
     private final boolean hasMajority;
     private final boolean hasLostLeader;
     private String election = "";
@@ -37,9 +51,14 @@ final class Reaction {
         this.leaders = new Leaders(plan, cluster);
         this.injection = injection;
         this.rest = restOf(cluster, injection);
+        this.lost =
+                cluster.members().stream().filter(node -> !rest.contains(node)).toList();
         boolean separatesNodes = injection.kind().separatesNodes();
         this.hasMajority = separatesNodes && 2 * rest.size() > cluster.members().size();
         this.hasLostLeader = separatesNodes && !injection.leader().isEmpty() && !rest.contains(injection.leader());
+        this.needsReaction = separatesNodes
+                && injection.fault().expectsReaction()
+                && (injection.leader().isEmpty() || hasLostLeader);
     }
 
     /** The nodes that should go on serving. */
@@ -59,26 +78,70 @@ final class Reaction {
         };
     }
 
-    /** While a majority does not serve, it is evidently still waiting, so it also gets the time for a recovery. */
-    Outcome await() {
+    /**
+     * While a majority does not serve, it is evidently still waiting, so it also gets the time for a recovery.
+     *
+     * @param isPatient whether to wait for a late reaction also while the other nodes do well without the lost ones
+     */
+    Outcome await(boolean isPatient) {
         if (rest.isEmpty()) {
             return Outcome.NONE_EXPECTED;
         }
         long noticeEndNs = injection.beginNs() + plan.reactionTimeout.toNanos();
-        long endNs = noticeEndNs + (hasMajority ? plan.recoveryTimeout.toNanos() : 0);
+        long endNs =
+                noticeEndNs + (hasMajority && injection.fault().expectsReaction() ? plan.recoveryTimeout.toNanos() : 0);
         Optional<String> reaction = observe();
         while (reaction.isEmpty()
                 && (clock.nowNs() < noticeEndNs || isUnderWay())
+                && (isPatient || !doesWellWithoutLostNodes())
                 && clients.mayWaitUntil(isSettling() ? endNs + SETTLING_NS : endNs)) {
             clock.waitMs(POLL_INTERVAL_MS);
             reaction = observe();
         }
         return reaction.or(() -> Optional.of(election).filter(text -> !text.isEmpty()))
-                .map(text -> new Outcome(false, false, text))
-                .orElseGet(() -> new Outcome(
-                        true,
-                        hasMajority && hasLostLeader,
-                        "no reaction within " + RunClock.seconds(clock.nowNs() - injection.beginNs())));
+                .map(text -> new Outcome(Finding.REACTED, text))
+                .orElseGet(this::withoutChange);
+    }
+
+    private boolean doesWellWithoutLostNodes() {
+        return elapsedNs() >= SETTLING_NS
+                && !hasLostLeader
+                && !isSettling()
+                && isRestServing()
+                && (!needsReaction || areLostNodesOutOfService());
+    }
+
+    private long elapsedNs() {
+        return clock.nowNs() - injection.beginNs();
+    }
+
+    /** Nodes that are cut off may also serve on, and then the others need not have noticed anything. */
+    private boolean areLostNodesOutOfService() {
+        return injection.kind() != Fault.Kind.PARTITION || clients.activity().hasStoppedAnswering(lost, recentNs());
+    }
+
+    /** From when on the calls show the state that the fault has led to. */
+    private long recentNs() {
+        return injection.beginNs() + Math.max(0, Math.min(elapsedNs() / 2, elapsedNs() - SETTLING_NS));
+    }
+
+    private Outcome withoutChange() {
+        String text = "no reaction within " + RunClock.seconds(elapsedNs());
+        boolean restAnswers = rest.stream().noneMatch(clients::hasClientAt)
+                || clients.activity().answersEachFunction(rest, injection.beginNs(), recentNs());
+        if (!needsReaction) {
+            return new Outcome(Finding.NOT_NEEDED, text + ", and none is needed");
+        } else if (hasLostLeader || !restAnswers) {
+            return new Outcome(rest.size() < lost.size() ? Finding.NO_MAJORITY : Finding.NO_FAILOVER, text);
+        }
+        long returnNs = clients.activity().lastReturnNs();
+        if (returnNs > injection.beginNs()) {
+            return new Outcome(
+                    Finding.REACTED, "some service returned after " + RunClock.seconds(returnNs - injection.beginNs()));
+        }
+        return isRestServing() && areLostNodesOutOfService()
+                ? new Outcome(Finding.REACTED, "only the other nodes served on")
+                : new Outcome(Finding.UNNOTICED, text);
     }
 
     private boolean isUnderWay() {
@@ -94,7 +157,9 @@ final class Reaction {
 
     private boolean isRestServing() {
         return rest.stream().noneMatch(clients::hasClientAt)
-                || clients.activity().isServing(rest, Math.max(injection.beginNs(), clock.nowNs() - SETTLING_NS));
+                || clients.activity()
+                        .isServing(
+                                rest, injection.beginNs(), Math.max(injection.beginNs(), clock.nowNs() - SETTLING_NS));
     }
 
     /** The reaction, once the other nodes have served for a while after it. */

@@ -90,21 +90,22 @@ final class Run<C> {
     }
 
     private void runPhases(NodeCluster cluster, Clients<C> clients, RunClock clock, HistoryFile history) {
-        if (!requireService(clients, "the start")) {
+        Recovery recovery = new Recovery(plan, clients, evidence);
+        if (!recovery.awaitService("the start")) {
             return;
         }
         long beginNs = clock.nowNs();
         if (!plan.faults.isEmpty()) {
             clients.awaitFirstAnswers();
         }
-        FaultTable table = new NodeNemesis(plan, cluster, clients, clock, evidence).run(history);
+        FaultTable table = new NodeNemesis(plan, clients, recovery, clock, evidence).run(history);
         clients.activity().endCalm();
         long faultsEndNs = clock.nowNs();
         clients.await(() -> false, plan.duration.minusNanos(faultsEndNs - beginNs));
-        if (requireService(clients, "the end of the faults")) {
+        if (recovery.awaitService("the end of the faults")) {
             clients.await(() -> false, Collections.min(List.of(plan.duration, AFTER_FAULTS)));
             clients.await(history::hasEnoughAnswers, plan.recoveryTimeout);
-            if (requireService(clients, "the system had served again")) {
+            if (recovery.awaitService("the system had served again")) {
                 cluster.members().stream()
                         .filter(node -> clients.activity().hasFallenSilent(node, faultsEndNs))
                         .forEach(node -> evidence.addNotJudged(node + ", in whose place another node serves"));
@@ -116,16 +117,6 @@ final class Run<C> {
         if (clients.abortion().isEmpty() && !Thread.currentThread().isInterrupted()) {
             new FinalReads<>(plan, clients, evidence).run(history, faultsEndNs);
         }
-    }
-
-    private boolean requireService(Clients<C> clients, String since) {
-        long beginNs = System.nanoTime();
-        List<String> missing = clients.awaitService();
-        if (clients.abortion().isEmpty()) {
-            missing.forEach(phrase -> evidence.addProblem(
-                    phrase + " within " + RunClock.seconds(System.nanoTime() - beginNs) + " after " + since));
-        }
-        return missing.isEmpty();
     }
 
     /** No interrupt can cut this short, and it stays set. */

@@ -46,6 +46,11 @@ final class Schedule {
         return entries;
     }
 
+    /** One fault without a fixed time, after a gap. */
+    static Entry next(Fault fault, Random random) {
+        return entry(fault, drawNs(GAP_MS_MIN, GAP_MS_MAX, random), false, random);
+    }
+
     private static Entry entry(Fault fault, long atNs, boolean isRepetition, Random random) {
         long lengthNs = fault.kind() == Fault.Kind.ACTION
                 ? 0

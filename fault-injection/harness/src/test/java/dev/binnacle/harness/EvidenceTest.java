@@ -19,6 +19,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -132,31 +133,55 @@ class EvidenceTest {
         assertThat(result.text()).containsPattern("s: partition n2 +\\d+/0 +\\d+/0 +\\d+/0 +.*it met 1 packet");
     }
 
-    @Test
-    @EnabledOnOs(OS.LINUX)
-    void a_partition_that_only_some_connections_pass_is_undecided() {
+    /** Heartbeats pass a relay, and each addition goes to the address of n2 that the nodes have taken. */
+    private FaultTest<Node> partlyRelayed(UnaryOperator<Node> view) {
+        Semaphore answers = new Semaphore(0);
+        AtomicInteger port = new AtomicInteger();
         Nodes nodes = Nodes.inJvm(
                 2,
                 node -> {
-                    node.nodes().forEach(peer -> node.peerPort(peer, "counter"));
+                    port.set(view.apply(node.nodes().get(1)).port("counter"));
                     return new CounterServer(node, sum);
                 },
                 CounterServer::close);
-        FaultTest<Node> test = test(nodes, node -> node)
-                .operation((node, op) -> op.read("read", sum::get))
+        return test(nodes, node -> node)
+                .rate(100)
+                .operation((node, op) -> {
+                    op.write("add", 1, amount -> CounterServer.add(port.get(), amount));
+                    op.read("read", sum::get);
+                    answers.release();
+                })
                 .faults(during(Fault.partition("n2"), node -> {
                     new Socket(node.host(), node.peerPort(node.nodes().get(1), "counter")).close();
-                    CounterServer.add(node.nodes().get(1).port("counter"), 0);
+                    until(answers, 10).accept(node);
                 }))
                 .model("counter");
-
-        assertThatThrownBy(test::run)
-                .hasMessageContaining("it has missed traffic that passes no relay at the port 'counter'");
     }
 
     @Test
     @EnabledOnOs(OS.LINUX)
-    void a_partition_of_nodes_that_also_use_udp_is_undecided_if_no_client_feels_it() {
+    void a_partition_that_short_connections_bypass_is_undecided() {
+        assertThatThrownBy(partlyRelayed(node -> node)::run)
+                .hasMessageStartingWith("UNDECIDED")
+                .hasMessageContainingAll("passes no relay at the port 'counter'", "allowBypass(\"counter\")");
+    }
+
+    @Test
+    void a_partition_of_nodes_in_the_jvm_that_know_the_address_for_clients_is_undecided() {
+        assertThatThrownBy(partlyRelayed(Node::forClients)::run)
+                .hasMessageStartingWith("UNDECIDED")
+                .hasMessageContainingAll("the address for clients of the port 'counter'", "allowBypass(\"counter\")");
+    }
+
+    @Test
+    void the_test_may_allow_a_bypass() {
+        assertThat(partlyRelayed(node -> node).allowBypass("counter").run().text())
+                .startsWith("LINEARIZABLE");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void a_partition_of_nodes_that_also_use_udp_is_undecided() {
         Nodes nodes = Nodes.inJvm(
                 2,
                 node -> new DatagramSocket(node.port("data"), InetAddress.getLoopbackAddress()),

@@ -39,8 +39,12 @@ class ReactionTest {
         return !isLeaderLost ? 1 : elects && refusals.get() >= REFUSALS_BEFORE_ELECTION ? 2 : 0;
     }
 
-    /** Nobody serves without a leader. The node n1 leads whenever it runs. */
     private FaultTest<Node> cluster(boolean elects, boolean forgets) {
+        return cluster(elects, forgets, Fault.kill("n1"));
+    }
+
+    /** Nobody serves without a leader. The node n1 leads whenever it runs. */
+    private FaultTest<Node> cluster(boolean elects, boolean forgets, Fault fault) {
         Nodes nodes = Nodes.inJvm(
                 3,
                 node -> {
@@ -59,7 +63,7 @@ class ReactionTest {
                 .operation((node, op) -> op.write("write", op.unique(), access::apply))
                 .operation((node, op) -> op.read("read", () -> access.apply(0L)))
                 .noEffect(e -> e instanceof IOException)
-                .faults(Fault.kill("n1"))
+                .faults(fault)
                 .model("register")
                 .initial(0);
     }
@@ -90,5 +94,24 @@ class ReactionTest {
         assertThatThrownBy(test::run)
                 .hasMessageStartingWith("UNDECIDED")
                 .hasMessageContaining("no other node became the leader");
+    }
+
+    @Test
+    void a_system_without_a_failover_passes_if_the_test_expects_no_reaction() {
+        Result result = cluster(false, false, Fault.kill("n1").expectNoReaction())
+                .reactionTimeout(Duration.ofSeconds(1))
+                .run();
+
+        assertThat(result.text()).contains("and none is needed");
+    }
+
+    @Test
+    void an_outage_that_outlasts_the_wait_is_undecided_also_if_no_leader_is_known() {
+        FaultTest<Node> test =
+                cluster(false, false).reactionTimeout(Duration.ofSeconds(1)).recoveryTimeout(Duration.ofSeconds(4));
+
+        assertThatThrownBy(test::run)
+                .hasMessageStartingWith("UNDECIDED")
+                .hasMessageContainingAll("have not taken over", "reactionTimeout", "expectNoReaction()");
     }
 }

@@ -6,12 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.binnacle.seeds.Seeds;
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -84,6 +88,54 @@ class RootFaultsTest {
                 .run();
 
         assertThat(answers).hasToString("ny");
+    }
+
+    /** Answers each byte with the number of bytes so far. */
+    private static final String COUNTER = """
+            use IO::Socket::INET;
+            $SIG{PIPE} = 'IGNORE';
+            my $server = IO::Socket::INET->new(LocalAddr => "127.0.0.1:$ARGV[0]", Listen => 9) or die;
+            while (my $client = $server->accept) { syswrite $client, chr ++$count while sysread $client, $byte, 1 }
+            """;
+
+    private static int count(Socket server) throws IOException {
+        server.getOutputStream().write(0);
+        return server.getInputStream().read();
+    }
+
+    /** The server has one connection at a time, so a second is served only if the reset has reached it too. */
+    private int countOfRequestsAround(Fault fault) {
+        Nodes nodes = Nodes.ofCommand(1, node -> List.of("perl", "-e", COUNTER, "" + node.port("client")));
+        Socket first = new Socket();
+        AtomicInteger count = new AtomicInteger();
+        Fault open = Fault.action("open", "n1", node -> {
+            first.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), node.port("client")));
+            count(first);
+        });
+        Fault call = Fault.action("call", "n1", node -> {
+            assertThatThrownBy(() -> count(first)).isInstanceOf(SocketException.class);
+            try (Socket unfiltered = new Socket(node.host(), node.port("client"))) {
+                count.set(count(unfiltered));
+            }
+        });
+        FaultTest<Node> test = test(nodes, node -> node)
+                .operation((node, op) -> op.read("read", () -> null))
+                .faults(open.at(Duration.ZERO), fault.at(Duration.ofMillis(1)).lasting(Duration.ofMillis(100)))
+                .faults(call.at(Duration.ofMillis(2)))
+                .model("register");
+
+        assertThatThrownBy(test::run).hasMessageContaining("set in packet filters; it met 1 packet");
+        return count.get();
+    }
+
+    @Test
+    void a_packet_filter_resets_both_ends_in_place_of_a_request() {
+        assertThat(countOfRequestsAround(Fault.resetClients("n1"))).isEqualTo(2);
+    }
+
+    @Test
+    void a_packet_filter_resets_both_ends_in_place_of_an_answer() {
+        assertThat(countOfRequestsAround(Fault.loseAnswers("n1"))).isEqualTo(3);
     }
 
     /** Its stop fails, and leaves its file open. */

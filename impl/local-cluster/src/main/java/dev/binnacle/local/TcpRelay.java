@@ -2,6 +2,7 @@ package dev.binnacle.local;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -12,7 +13,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
@@ -22,11 +26,25 @@ public final class TcpRelay implements AutoCloseable {
     private static final int CHUNKS_MAX = 256;
     private static final int CONNECTIONS_MAX = 1024;
     private static final long CLOSE_TIMEOUT_MS = 10_000;
+    private static final long CONNECT_WAIT_SECONDS_MAX = 2;
 
     /** Called for each accepted connection, before the relay connects to its target. It may wait. */
     public interface Router {
         /** @throws IOException to reset the connection */
         Route route(Socket caller) throws IOException, InterruptedException;
+
+        /** Called when the target has refused a connection, before the caller's is reset. */
+        default void noteRefusal() {}
+
+        /** Whether a half-close and a reset reach the other side as they are. Otherwise each closes both sides. */
+        default boolean passesEnds() {
+            return false;
+        }
+
+        /** Each connection needs five threads. */
+        default Thread.Builder threads() {
+            return Thread.ofPlatform().daemon();
+        }
     }
 
     /** The two directions of a connection. */
@@ -41,7 +59,7 @@ public final class TcpRelay implements AutoCloseable {
     }
 
     /** Received bytes with the time of their arrival; empty at the end of the stream. */
-    private record Chunk(byte[] bytes, long readNs) {}
+    private record Chunk(byte[] bytes, long readNs, boolean isReset) {}
 
     private interface Task {
         void run() throws IOException, InterruptedException;
@@ -54,6 +72,7 @@ public final class TcpRelay implements AutoCloseable {
     private final Thread acceptor;
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
     private final Set<Integer> callerPorts = ConcurrentHashMap.newKeySet();
+    private final Set<CountDownLatch> connects = ConcurrentHashMap.newKeySet(); // those under way
 
     /** Starts to accept connections of {@code server}, which belongs to the relay from now on. */
     public TcpRelay(ServerSocket server, int targetPort, Router router) {
@@ -79,13 +98,22 @@ public final class TcpRelay implements AutoCloseable {
         return server.getLocalPort();
     }
 
-    /** Whether the relay has ever connected to its target from this port. */
+    /** Whether the relay has ever connected to its target from this port. It waits for connects that are under way. */
     public boolean hasCalledFrom(int port) {
+        try {
+            for (CountDownLatch connect : List.copyOf(connects)) {
+                if (!callerPorts.contains(port) && !connect.await(CONNECT_WAIT_SECONDS_MAX, TimeUnit.SECONDS)) {
+                    connects.remove(connect);
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         return callerPorts.contains(port);
     }
 
     private Thread newThread(Runnable work) {
-        return Thread.ofPlatform().daemon().name("relay on " + port()).unstarted(work);
+        return router.threads().name("relay on " + port()).unstarted(work);
     }
 
     private void accept() {
@@ -129,6 +157,7 @@ public final class TcpRelay implements AutoCloseable {
         private final Socket caller;
         private final Socket target = new Socket(Proxy.NO_PROXY);
         private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+        private final AtomicInteger openDirectionCount = new AtomicInteger(2);
         private boolean isClosed; // guarded by this
 
         Connection(Socket caller) {
@@ -158,12 +187,26 @@ public final class TcpRelay implements AutoCloseable {
 
         void connect() throws IOException, InterruptedException {
             Route route = router.route(caller);
-            target.setTcpNoDelay(true);
-            target.connect(new InetSocketAddress(targetHost, targetPort.getAsInt()));
-            callerPorts.add(target.getLocalPort());
+            connectTarget();
             caller.setTcpNoDelay(true);
             forward(route.toTarget(), caller, target);
             forward(route.toCaller(), target, caller);
+        }
+
+        private void connectTarget() throws IOException {
+            CountDownLatch connect = new CountDownLatch(1);
+            connects.add(connect);
+            try {
+                target.setTcpNoDelay(true);
+                target.connect(new InetSocketAddress(targetHost, targetPort.getAsInt()));
+                callerPorts.add(target.getLocalPort());
+            } catch (ConnectException refusal) {
+                router.noteRefusal();
+                throw refusal;
+            } finally {
+                connect.countDown();
+                connects.remove(connect);
+            }
         }
 
         private void forward(Direction direction, Socket from, Socket to) {
@@ -175,17 +218,19 @@ public final class TcpRelay implements AutoCloseable {
         private void read(Socket from, Consumer<byte[]> observer, BlockingQueue<Chunk> queue)
                 throws InterruptedException {
             byte[] buffer = new byte[CHUNK_BYTES];
+            boolean isReset = false;
             try {
                 InputStream in = from.getInputStream();
                 for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
                     byte[] bytes = Arrays.copyOf(buffer, length);
                     observer.accept(bytes);
-                    queue.put(new Chunk(bytes, System.nanoTime()));
+                    queue.put(new Chunk(bytes, System.nanoTime(), false));
                 }
             } catch (IOException reset) {
                 queue.clear();
+                isReset = true;
             }
-            queue.put(new Chunk(new byte[0], System.nanoTime()));
+            queue.put(new Chunk(new byte[0], System.nanoTime(), isReset));
         }
 
         private void write(BlockingQueue<Chunk> queue, Delivery delivery, Socket to)
@@ -195,7 +240,20 @@ public final class TcpRelay implements AutoCloseable {
                 to.getOutputStream().write(chunk.bytes());
                 chunk = queue.take();
             }
-            close(chunk.bytes().length > 0);
+            if (chunk.bytes().length > 0 || (chunk.isReset() && router.passesEnds())) {
+                close(true);
+            } else if (router.passesEnds()) {
+                passHalfClose(to);
+            } else {
+                close(false);
+            }
+        }
+
+        private void passHalfClose(Socket to) throws IOException {
+            to.shutdownOutput();
+            if (openDirectionCount.decrementAndGet() == 0) {
+                close(false);
+            }
         }
 
         synchronized void close(boolean resets) {

@@ -23,8 +23,13 @@ public sealed interface LinkImpairment {
         }
     }
 
-    /** Resets some connections in place of an answer, after the request has arrived. Only proxies can do this. */
+    /** Resets some connections in place of an answer, after the request has arrived. It is only for clients. */
     record LoseAnswers() implements LinkImpairment {
+        /** A younger connection mostly keeps its answers, so that a client can connect again and repeat its request. */
+        static final int YOUTH_MS = 500;
+
+        static final int YOUNG_CONNECTIONS_PER_LOSS = 4;
+
         @Override
         public Capability requiredCapability() {
             return Capability.RESETS;

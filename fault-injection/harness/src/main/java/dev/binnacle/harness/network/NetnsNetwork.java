@@ -174,7 +174,7 @@ public final class NetnsNetwork implements MemberNetwork, AutoCloseable {
 
     private String rule(String head, Link link, LinkImpairment impairment) throws IOException {
         return switch (impairment) {
-            case LinkImpairment.LoseAnswers _ -> throw new IOException("only a proxy can tell answers from requests");
+            case LinkImpairment.LoseAnswers _ -> throw new IOException("only the answers to clients can be lost");
             case LinkImpairment.Cut _ -> head + "-j DROP\n";
             // Only TCP can be reset. The probes use UDP and are counted by a rule of their own.
             case LinkImpairment.Reset _ ->

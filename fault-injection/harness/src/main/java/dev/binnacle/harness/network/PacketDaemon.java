@@ -13,7 +13,7 @@ import java.util.Objects;
 
 /**
  * A process in the network namespace of a member that delays, duplicates, corrupts and reorders the packets that
- * iptables passes to it.
+ * iptables passes to it, or turns them into resets.
  */
 public final class PacketDaemon implements AutoCloseable {
     /** Marks the packets that the daemon sends itself. */
@@ -60,6 +60,7 @@ public final class PacketDaemon implements AutoCloseable {
         double duplicateProbability = 0;
         double corruptProbability = 0;
         double reorderProbability = 0;
+        double youngResetProbability = 0;
         switch (impairment) {
             case LinkImpairment.Delay delay -> {
                 delayMs = delay.delayMs();
@@ -72,23 +73,26 @@ public final class PacketDaemon implements AutoCloseable {
                 corruptProbability = packetErrors.corruptProbability();
                 reorderProbability = packetErrors.reorderProbability();
             }
+            case LinkImpairment.Reset _ -> youngResetProbability = 1;
+            case LinkImpairment.LoseAnswers _ ->
+                youngResetProbability = 1.0 / LinkImpairment.LoseAnswers.YOUNG_CONNECTIONS_PER_LOSS;
             case LinkImpairment.Cut _,
-                    LinkImpairment.Reset _,
-                    LinkImpairment.LoseAnswers _,
                     LinkImpairment.DropLarge _,
                     LinkImpairment.HangConnections _,
                     LinkImpairment.Loss _ -> {}
         }
         return String.format(
                 Locale.ROOT,
-                "%d:%d:%d:%d:%.3f:%.3f:%.3f",
+                "%d:%d:%d:%d:%.3f:%.3f:%.3f:%.3f:%d",
                 queue,
                 delayMs,
                 jitterMs,
                 bytesPerSecond,
                 duplicateProbability,
                 corruptProbability,
-                reorderProbability);
+                reorderProbability,
+                youngResetProbability,
+                LinkImpairment.LoseAnswers.YOUTH_MS);
     }
 
     @Override

@@ -26,8 +26,12 @@ public final class SharedLoopback implements AutoCloseable {
     private static final String HOST = "the host";
     private static final List<String> PROTOCOLS = List.of("tcp", "udp");
     private static final List<String> CHAINS = List.of("OUTPUT", "POSTROUTING", "PREROUTING", "INPUT");
+    private static final long LISTING_AGE_NS_MAX = 2_000_000_000L;
 
     private record Port(String protocol, int number) {}
+
+    /** It is read again when the numbers of sockets have changed, and when it is old. */
+    private record Listing(String counts, long readNs, Set<Port> ports) {}
 
     private final BridgedNamespaces namespaces;
     private final NetworkReservation names;
@@ -35,6 +39,7 @@ public final class SharedLoopback implements AutoCloseable {
     private final Map<Port, String> owners = new LinkedHashMap<>();
     private final Map<String, String> writtenRules = new LinkedHashMap<>(); // by namespace
     private final Map<Integer, Socket> placeholders = new HashMap<>();
+    private final Map<String, Listing> listings = new HashMap<>(); // by namespace
     private boolean isClosed;
 
     public SharedLoopback(NetworkReservation names, List<String> members) throws IOException {
@@ -62,6 +67,11 @@ public final class SharedLoopback implements AutoCloseable {
         return namespaces;
     }
 
+    /** Where the host reaches a member from a second address, which {@link ClientFilters} let pass. */
+    public String unfilteredAddress(String member) {
+        return namespaces.address(member);
+    }
+
     private void join(String place) throws IOException {
         String device = place.equals(HOST) ? names.hostInterface() : "eth0";
         run(place, "", "sh", "-c", "echo 1 >/proc/sys/net/ipv4/conf/" + device + "/route_localnet");
@@ -74,6 +84,11 @@ public final class SharedLoopback implements AutoCloseable {
                 -A %3$s -i %1$s -p udp -j DNAT --to-destination 127.0.0.1
                 -A %4$s -i %1$s -j SNAT --to-source 127.0.0.1
                 """.formatted(device, names.chain("POSTROUTING"), names.chain("PREROUTING"), names.chain("INPUT")));
+        if (place.equals(HOST)) {
+            Shell.run("ip", "addr", "add", names.address(2) + "/24", "dev", device);
+            rules.append("-A %s -o %s -s %s -j SNAT --to-source %s\n"
+                    .formatted(names.chain("POSTROUTING"), device, names.address(1), names.address(2)));
+        }
         restore(place, rules.toString());
         writtenRules.put(place, "");
     }
@@ -114,9 +129,20 @@ public final class SharedLoopback implements AutoCloseable {
         if (pid == null || !(place.equals(HOST) || hasEntered(pid, place))) {
             return Set.of();
         }
+        String counts = pid + SocketTable.readCounts(pid);
+        Listing listing = listings.get(place);
+        if (listing == null
+                || !listing.counts().equals(counts)
+                || System.nanoTime() - listing.readNs() > LISTING_AGE_NS_MAX) {
+            listing = new Listing(counts, System.nanoTime(), readListeningPorts(pid));
+            listings.put(place, listing);
+        }
+        return listing.ports();
+    }
+
+    private static Set<Port> readListeningPorts(long pid) {
         return PROTOCOLS.stream()
-                .flatMap(protocol -> SocketTable.read(pid, protocol).stream())
-                .filter(SocketTable.Entry::isListening)
+                .flatMap(protocol -> SocketTable.readListeners(pid, protocol).stream())
                 .map(socket -> new Port(socket.protocol(), socket.localPort()))
                 .collect(Collectors.toSet());
     }

@@ -9,8 +9,10 @@ import java.net.Socket;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -22,11 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TcpProxy implements AutoCloseable {
     private static final long POLL_INTERVAL_MS = 5;
-
-    /** A younger connection mostly keeps its answers, so that a client can connect again and repeat its request. */
-    private static final long YOUNG_CONNECTION_NS = 500_000_000;
-
-    private static final int YOUNG_CONNECTIONS_PER_LOSS = 4;
+    private static final int BACKLOG = 100;
 
     /** Tells from which member a connection comes. */
     public interface Callers {
@@ -38,24 +36,63 @@ public final class TcpProxy implements AutoCloseable {
     private final Function<Link, @Nullable LinkImpairment> impairments;
     private final Random random; // for the jitter of delays, and for lost answers
     private final Map<Link, Long> impairedCounts = new ConcurrentHashMap<>();
+    private final LongAdder requestCount = new LongAdder();
+    private final Optional<MirroredListener> mirror;
     private final TcpRelay relay;
 
+    /** @param mirrors whether it refuses while the member does, and passes a half-close */
     public TcpProxy(
             String member,
             InetSocketAddress target,
             Callers callers,
             Function<Link, @Nullable LinkImpairment> impairments,
-            Random random)
+            Random random,
+            boolean mirrors)
             throws IOException {
         this.member = member;
         this.callers = callers;
         this.impairments = impairments;
         this.random = random;
+        this.mirror = mirrors ? Optional.of(new MirroredListener(target)) : Optional.empty();
         this.relay = new TcpRelay(
-                new ServerSocket(0, 100, InetAddress.getLoopbackAddress()),
+                mirror.isPresent() ? mirror.get() : new ServerSocket(0, BACKLOG, InetAddress.getLoopbackAddress()),
                 target.getAddress(),
                 target::getPort,
-                this::route);
+                new Router());
+    }
+
+    private final class Router implements TcpRelay.Router {
+        @Override
+        public TcpRelay.Route route(Socket caller) throws IOException, InterruptedException {
+            return TcpProxy.this.route(caller);
+        }
+
+        @Override
+        public void noteRefusal() {
+            mirror.ifPresent(MirroredListener::shut);
+        }
+
+        @Override
+        public boolean passesEnds() {
+            return mirror.isPresent();
+        }
+
+        /** Mirrors also carry clients that connect anew for each call. */
+        @Override
+        public Thread.Builder threads() {
+            return mirror.isPresent() ? Thread.ofVirtual() : TcpRelay.Router.super.threads();
+        }
+    }
+
+    /** Opens or closes its port at once if the member has done so with its own. */
+    void follow(Set<Integer> listeningPorts) throws IOException {
+        if (mirror.isPresent()) {
+            mirror.get().follow(listeningPorts);
+        }
+    }
+
+    long countRequestsTo(String name) {
+        return member.equals(name) ? requestCount.sum() : 0;
     }
 
     public int port() {
@@ -71,7 +108,8 @@ public final class TcpProxy implements AutoCloseable {
     }
 
     boolean hasCalledFrom(int port) {
-        return relay.hasCalledFrom(port);
+        return relay.hasCalledFrom(port)
+                || mirror.filter(each -> each.hasProbedFrom(port)).isPresent();
     }
 
     private TcpRelay.Route route(Socket caller) throws IOException, InterruptedException {
@@ -82,8 +120,9 @@ public final class TcpProxy implements AutoCloseable {
         awaitUncut(responseLink);
         LinkImpairment atOpening = impairments.apply(requestLink);
         BooleanSupplier isHanging = () -> hangsSince(atOpening, impairments.apply(requestLink));
+        boolean isSpared = random.nextInt(LinkImpairment.LoseAnswers.YOUNG_CONNECTIONS_PER_LOSS) != 0;
         long losesFromNs =
-                System.nanoTime() + (random.nextInt(YOUNG_CONNECTIONS_PER_LOSS) == 0 ? 0 : YOUNG_CONNECTION_NS);
+                System.nanoTime() + (isSpared ? TimeUnit.MILLISECONDS.toNanos(LinkImpairment.LoseAnswers.YOUTH_MS) : 0);
         return new TcpRelay.Route(
                 direction(requestLink, isHanging, losesFromNs), direction(responseLink, isHanging, losesFromNs));
     }
@@ -95,7 +134,8 @@ public final class TcpProxy implements AutoCloseable {
 
     /** What the proxy reads at once counts as a packet. */
     private TcpRelay.Direction direction(Link link, BooleanSupplier isHanging, long losesFromNs) {
-        return new TcpRelay.Direction(bytes -> {}, (sizeBytes, readNs) -> {
+        int requestsPerPacket = link.from().equals(ClientNetwork.CLIENTS) ? 1 : 0;
+        return new TcpRelay.Direction(bytes -> requestCount.add(requestsPerPacket), (sizeBytes, readNs) -> {
             LinkImpairment impairment = impairments.apply(link);
             if (impairment instanceof LinkImpairment.LoseAnswers) {
                 boolean isLost = readNs - losesFromNs >= 0;

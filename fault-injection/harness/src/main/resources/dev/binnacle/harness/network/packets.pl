@@ -1,18 +1,22 @@
-# Delays, duplicates, corrupts and reorders the packets in queues of iptables (NFQUEUE).
-# usage: packets.pl MARK QUEUE...   each QUEUE is number:delayMs:jitterMs:bytesPerSecond:duplicated:corrupted:reordered
+# Delays, duplicates, corrupts and reorders the packets in queues of iptables (NFQUEUE), or turns them into resets.
+# usage: packets.pl MARK QUEUE...
+#   each QUEUE is number:delayMs:jitterMs:bytesPerSecond:duplicated:corrupted:reordered:reset:youthMs
+#   If reset is not 0, data resets its connection; in the youth of a connection, only with that probability.
 # Implements the netlink protocol of linux/netfilter/nfnetlink_queue.h, so that only perl must be installed.
 use strict;
 use warnings;
 use Time::HiRes qw(clock_gettime CLOCK_MONOTONIC);
 
 my ($SUBSYSTEM, $PACKET, $VERDICT, $CONFIG) = (3, 0, 1, 2);
+my ($DROP, $ACCEPT, $REPEAT) = (0, 1, 4);
+my ($SYN, $RST, $ACK) = (2, 4, 16);
 my ($HELD_MAX, $LATE_MAX_S) = (20000, 2);
 my ($mark, @queues) = @ARGV;
 my %options;
 for (@queues) {
     my ($queue, @rest) = split /:/;
     $options{$queue} = { next => 0 };
-    @{ $options{$queue} }{qw(delay jitter rate duplicated corrupted reordered)} = @rest;
+    @{ $options{$queue} }{qw(delay jitter rate duplicated corrupted reordered reset youth)} = @rest;
 }
 
 socket(my $kernel, 16, 3, 12) or die "no netlink socket: $!\n";
@@ -63,10 +67,38 @@ sub corrupt {
     return $packet unless $body < length $packet;
     my $at = $body + int rand(length($packet) - $body);
     substr($packet, $at, 1) = chr(ord(substr $packet, $at, 1) ^ (1 << int rand 8));
+    return with_tcp_checksum($packet);
+}
+
+sub with_tcp_checksum {
+    my ($packet) = @_;
+    my $header = (ord($packet) & 15) * 4;
     substr($packet, $header + 16, 2) = "\0\0";
     my $pseudo = substr($packet, 12, 8) . pack('CCn', 0, 6, length($packet) - $header);
     substr($packet, $header + 16, 2) = pack('n', checksum($pseudo . substr $packet, $header));
     return $packet;
+}
+
+my %resets_from;    # by the ports of a connection: from when on its data resets it
+
+# Returns the reset that takes the place of a TCP packet, or nothing if the packet is to pass. Only the receiver gets
+# it. The sender repeats its data, which then passes, and gets its reset from the receiver's kernel.
+sub reset_for {
+    my ($queue_options, $now, $packet) = @_;
+    my $header = (ord($packet) & 15) * 4;
+    my ($from, $to, $offset, $flags) = unpack 'nnx8CC', substr $packet, $header;
+    my $ports = join ':', sort $from, $to;
+    my $body = $header + ($offset >> 4) * 4;
+    %resets_from = () if keys %resets_from > $HELD_MAX;
+    $resets_from{$ports} = $now + (rand() < $queue_options->{reset} ? 0 : $queue_options->{youth} / 1000) if $flags & $SYN;
+    return if $body >= length $packet || $now < ($resets_from{$ports} // 0);
+    $resets_from{$ports} = 9**9**9;
+    $packet = substr $packet, 0, $body;
+    substr($packet, $header + 13, 1) = chr($RST | $ACK);
+    substr($packet, 2, 2) = pack('n', $body);
+    substr($packet, 10, 2) = "\0\0";
+    substr($packet, 10, 2) = pack('n', checksum(substr $packet, 0, $header));
+    return with_tcp_checksum($packet);
 }
 
 my @held;    # [due, queue, id, packet or undef if unchanged], sorted by due
@@ -82,20 +114,26 @@ sub hold {
 }
 
 sub verdict {
-    my ($queue, $id, $accepted, $packet) = @_;
+    my ($queue, $id, $verdict, $packet) = @_;
     send_message($VERDICT, 1, $queue,
-        attribute(2, pack('NN', $accepted, $id)) . (defined $packet ? attribute(10, $packet) : ''));
+              attribute(2, pack('NN', $verdict, $id))
+            . ($verdict == $REPEAT ? attribute(3, pack('N', $mark)) : '')
+            . (defined $packet ? attribute(10, $packet) : ''));
 }
 
 sub handle {
     my ($queue, $id, $packet) = @_;
     my $queue_options = $options{$queue};
     my $now = clock_gettime(CLOCK_MONOTONIC);
+    if ($queue_options->{reset} > 0) {
+        my $reset = reset_for($queue_options, $now, $packet);
+        return verdict($queue, $id, defined $reset ? $REPEAT : $ACCEPT, $reset);
+    }
     my $due = $now + ($queue_options->{delay} + (rand(2) - 1) * $queue_options->{jitter}) / 1000;
     if ($queue_options->{rate}) {
         $queue_options->{next} = $now if $queue_options->{next} < $now;
         $queue_options->{next} += length($packet) / $queue_options->{rate};
-        return verdict($queue, $id, 0) if $queue_options->{next} - $now > $LATE_MAX_S;
+        return verdict($queue, $id, $DROP) if $queue_options->{next} - $now > $LATE_MAX_S;
         $due = $queue_options->{next};
     }
     $due = $now if rand() < $queue_options->{reordered};
@@ -137,7 +175,7 @@ while (1) {
     my $now = clock_gettime(CLOCK_MONOTONIC);
     while (@held && $held[0][0] <= $now) {
         my (undef, $queue, $id, $packet) = @{ shift @held };
-        verdict($queue, $id, 1, $packet);
+        verdict($queue, $id, $ACCEPT, $packet);
     }
     my $wait = @held ? $held[0][0] - $now : 0.2;
     next unless select(my $ready = $bits, undef, undef, $wait > 0 ? $wait : 0) > 0;

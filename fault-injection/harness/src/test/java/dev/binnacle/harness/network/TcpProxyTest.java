@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.local.ConnectionOwners;
+import dev.binnacle.local.FreePort;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -12,6 +14,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,13 +36,14 @@ class TcpProxyTest {
     void connect() throws IOException {
         ConnectionOwners connectionOwners = new ConnectionOwners();
         connectionOwners.addMember("n1", ProcessHandle.current().pid());
-        member = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        member = new ServerSocket(FreePort.next(), 1, InetAddress.getLoopbackAddress());
         proxy = new TcpProxy(
                 "n2",
                 (InetSocketAddress) member.getLocalSocketAddress(),
                 connectionOwners::memberOf,
                 impairments::get,
-                new Random(1));
+                new Random(1),
+                true);
         caller = new Socket(InetAddress.getLoopbackAddress(), proxy.port());
         called = member.accept();
     }
@@ -59,6 +63,30 @@ class TcpProxyTest {
 
         assertThat(called.getInputStream().read()).isEqualTo(7);
         assertThat(caller.getInputStream().read()).isEqualTo(8);
+    }
+
+    @Test
+    void an_answer_still_arrives_after_a_half_close() throws IOException {
+        caller.shutdownOutput();
+        assertThat(called.getInputStream().read()).isEqualTo(-1);
+
+        called.getOutputStream().write(8);
+
+        assertThat(caller.getInputStream().read()).isEqualTo(8);
+    }
+
+    @Test
+    void it_refuses_while_the_member_does() throws IOException {
+        InetAddress host = InetAddress.getLoopbackAddress();
+        int port = member.getLocalPort();
+        member.close();
+        proxy.follow(Set.of());
+        assertThatThrownBy(() -> new Socket(host, proxy.port()).close()).isInstanceOf(ConnectException.class);
+
+        member = new ServerSocket(port, 1, host);
+        proxy.follow(Set.of(port));
+
+        new Socket(host, proxy.port()).close();
     }
 
     @Test
