@@ -47,7 +47,6 @@ public final class WatchHub {
     private static final int SENT_EVENTS_PER_WORK = 32;
     private static final long RECENT_BYTES_MAX = 64L << 20;
 
-    private final int searchVisitsMax = FixedSizes.choose(SEARCH_VISITS_MAX, 4);
     private final int publishingWorkMax = FixedSizes.choose(PUBLISHING_WORK_MAX, WORK_PER_REVISION_MIN + 2);
     private final IntervalTree synced = new IntervalTree();
 
@@ -352,8 +351,8 @@ public final class WatchHub {
     void skipToNextEvent(Watcher watcher, View view) {
         if (watcher.isUnsynced() && view.revision() >= published) {
             StoredEvents.FirstEvent first = view.events(watcher.filter, watcher.nextRevision, published, 1)
-                    .findFirst(Math.max(FixedSizes.choose(SEARCH_VISITS_MIN, 2), searchVisitsMax - searchVisitCount));
-            searchVisitCount = Math.min(searchVisitsMax, searchVisitCount + first.visitCount());
+                    .findFirst(Math.max(SEARCH_VISITS_MIN, SEARCH_VISITS_MAX - searchVisitCount));
+            searchVisitCount = Math.min(SEARCH_VISITS_MAX, searchVisitCount + first.visitCount());
             place(watcher, first.revisionMin());
         }
     }
