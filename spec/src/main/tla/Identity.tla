@@ -566,15 +566,17 @@ NothingShownBeforeLeader ==
     IN Runs(world, m) /\ d.log = {} /\ MayShow(d.log # {}, d.hasHadLeader) =>
          IsMajority(d.met \cup {m}, Voters(world, m)) \/ world.history[d.h].added # {}
 
-\* A store in which no client has written stops no member with data.  Unless the operator has forced it, it does not
-\* serve beside one that it lists.
+\* A store in which no client has written stops no member with data, and does not serve beside one that it lists.
+\* That leaves out a store that the operator has forced.
 EmptyStoreGivesWay ==
   /\ "EmptyStoreGivesWay" \notin world.broken
   /\ IsSettled => \A m \in Member :
        /\ Serves(world, m) /\ world.history[world.disk[m].h].log = {} /\ ~world.disk[m].isOrdered =>
             \A n \in Peers(world, m) \cup (IF IsLone(world, m) THEN ListOf(world, m) ELSE {}) : ~IsUpWithData(world, n)
        /\ /\ IsLone(world, m) /\ IsUpWithData(world, m) /\ world.disk[m].note # "rival" /\ ~IsDue(world, m)
-          /\ \A n \in Member \ {m} : world.mode[n] \in {"runs", "waits"} /\ world.disk[n].log = {} /\ ~IsJoined(world, n)
+          /\ \A n \in Member \ {m} :
+               /\ world.mode[n] \in {"runs", "waits"} /\ world.disk[n].log = {} /\ ~IsJoined(world, n)
+               /\ world.disk[n].h = 0 \/ world.history[world.disk[n].h].kind = "founded"
           => Serves(world, m)
 
 \* No member begins a cluster while a member of its list has data and runs, whatever that one waits for.
