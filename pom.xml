@@ -580,7 +580,7 @@
               <configurationParameters>
                 jqwik.database = target/jqwik-database
                 junit.jupiter.extensions.autodetection.enabled = true
-                junit.jupiter.extensions.autodetection.include = dev.binnacle.seeds.*
+                junit.jupiter.extensions.autodetection.include = dev.binnacle.seeds.*, dev.binnacle.leaks.*
               </configurationParameters>
             </properties>
           </configuration>
@@ -780,6 +780,48 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The modules that own Netty's buffers track each of them in their tests, and fail on a leak. -->
+      <id>finds-leaks</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/test/finds-leaks</exists>
+        </file>
+      </activation>
+      <properties>
+        <jvm.args.module>-Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=1 -Dio.netty.leakDetection.acquireAndReleaseOnly=true -Dio.netty.customResourceLeakDetector=dev.binnacle.leaks.LeakDetector</jvm.args.module>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>buffer-leaks</id>
+                <goals>
+                  <goal>add-test-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>${root.dir}/impl/system-tests/src/leaks/java</source>
+                  </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <additionalClasspathElements>
+                <element>${root.dir}/impl/system-tests/src/leaks/resources</element>
+              </additionalClasspathElements>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- One setting for the seeds of all properties. As a module, it would keep the others from building alone. -->
       <id>has-tests</id>

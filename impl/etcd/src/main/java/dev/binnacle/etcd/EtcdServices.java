@@ -107,11 +107,7 @@ public final class EtcdServices implements AutoCloseable {
                 member,
                 new RequestMapper(new RequestValidator(limits.txnOpsMax())),
                 new ResponseMapper(member),
-                new CommandRunner(
-                        member.replicator(),
-                        limits.requestBytesMax(),
-                        requestMetrics,
-                        environment.memory().of(Share.WRITES)),
+                new CommandRunner(member.replicator(), limits.requestBytesMax(), requestMetrics, environment),
                 requestMetrics,
                 metricFactory);
     }
@@ -128,8 +124,7 @@ public final class EtcdServices implements AutoCloseable {
                 new WatchResponseMapper(context.responseMapper(), limits.messageBytesMax());
         WatchMetrics watchMetrics = new WatchMetrics(context.metricFactory());
         return Stream.of(
-                        new KvService(context, readExecutor, largeResponses, environment.memory())
-                                .definition(methods, rangeStreamHandler),
+                        new KvService(context, readExecutor, largeResponses).definition(methods, rangeStreamHandler),
                         new WatchService(
                                         member,
                                         new WatchSender(watchResponses, largeResponses),

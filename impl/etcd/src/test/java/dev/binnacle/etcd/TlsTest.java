@@ -3,17 +3,24 @@ package dev.binnacle.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.etcd.api.AuthGrpc;
+import dev.binnacle.etcd.api.AuthUserListRequest;
 import dev.binnacle.etcd.api.KVGrpc;
+import dev.binnacle.etcd.api.LeaseGrantRequest;
+import dev.binnacle.etcd.api.LeaseGrpc;
 import dev.binnacle.etcd.fixture.InMemoryMember;
 import dev.binnacle.etcd.fixture.RawHttp1Client;
 import dev.binnacle.etcd.fixture.RawHttp2Client;
+import dev.binnacle.etcd.fixture.SteppedServer;
 import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.token.AuthenticationConfig;
 import dev.binnacle.etcd.token.TokenProvider;
 import dev.binnacle.store.Principal;
 import dev.binnacle.store.command.AuthCommand;
 import dev.binnacle.store.command.Command;
+import io.grpc.Grpc;
 import io.grpc.ManagedChannel;
+import io.grpc.TlsChannelCredentials;
 import io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
@@ -113,6 +120,35 @@ class TlsTest {
 
     private InetSocketAddress address() {
         return server.clientAddresses().get(0);
+    }
+
+    @Test
+    void a_certificate_without_a_name_is_a_caller_without_rights() throws Exception {
+        member.applyNow(new AuthCommand.AddUser("root", new byte[0], false));
+        member.applyNow(new AuthCommand.GrantRole("root", "root"));
+        member.applyNow(new AuthCommand.Enable());
+        X509Bundle nameless = new CertificateBuilder().subject("O=example").buildIssuedBy(authority);
+        ManagedChannel channel = Grpc.newChannelBuilderForAddress(
+                        "127.0.0.1",
+                        address().getPort(),
+                        TlsChannelCredentials.newBuilder()
+                                .keyManager(nameless.toKeyManagerFactory().getKeyManagers())
+                                .trustManager(authority.toTrustManager())
+                                .build())
+                .build();
+        try {
+            var grant = LeaseGrantRequest.newBuilder().setTTL(10).build();
+
+            assertThat(LeaseGrpc.newBlockingStub(channel).leaseGrant(grant).getTTL())
+                    .isEqualTo(10);
+            assertThat(TestServer.errorOf(() -> KVGrpc.newBlockingStub(channel).range(TestServer.rangeRequest("k"))))
+                    .isEqualTo(SteppedServer.PERMISSION_DENIED);
+            assertThat(TestServer.errorOf(
+                            () -> AuthGrpc.newBlockingStub(channel).userList(AuthUserListRequest.getDefaultInstance())))
+                    .isEqualTo("INVALID_ARGUMENT: etcdserver: user name is empty");
+        } finally {
+            channel.shutdownNow();
+        }
     }
 
     @Test

@@ -1,8 +1,8 @@
 package dev.binnacle.store;
 
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -19,21 +19,40 @@ public final class Turns<T> {
         size += byOwner.computeIfAbsent(owner, key -> new LinkedHashSet<>()).add(element) ? 1 : 0;
     }
 
-    /** Removes the element, which ends the turn of its owner. */
-    public void remove(Object owner, T element) {
+    /** Removes the element, which ends the turn of its owner. Returns whether it has waited. */
+    public boolean remove(Object owner, T element) {
         Set<T> elements = byOwner.get(owner);
-        if (elements != null && elements.remove(element)) {
-            size--;
-            byOwner.remove(owner);
-            if (!elements.isEmpty()) {
-                byOwner.put(owner, elements);
-            }
+        if (elements == null || !elements.remove(element)) {
+            return false;
         }
+        size--;
+        byOwner.remove(owner);
+        if (!elements.isEmpty()) {
+            byOwner.put(owner, elements);
+        }
+        return true;
     }
 
     /** The element whose turn it is. The queue must not be empty. */
     public T first() {
         return byOwner.values().iterator().next().iterator().next();
+    }
+
+    /** The first element of each owner, in their turns. The queue must not change meanwhile. */
+    public Iterable<T> firstOfEach() {
+        return () -> new Iterator<>() {
+            private final Iterator<Set<T>> owners = byOwner.values().iterator();
+
+            @Override
+            public boolean hasNext() {
+                return owners.hasNext();
+            }
+
+            @Override
+            public T next() {
+                return owners.next().iterator().next();
+            }
+        };
     }
 
     public boolean isEmpty() {
@@ -45,10 +64,5 @@ public final class Turns<T> {
      */
     public boolean hasRoom(Object owner, int sizeMax) {
         return size + byOwner.getOrDefault(owner, Set.of()).size() / 8 < sizeMax;
-    }
-
-    /** A copy of all elements, which takes time for each. */
-    public List<T> toList() {
-        return byOwner.values().stream().flatMap(Set::stream).toList();
     }
 }

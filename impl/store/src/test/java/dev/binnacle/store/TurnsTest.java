@@ -54,14 +54,11 @@ class TurnsTest {
     }
 
     @Test
-    void the_list_has_the_elements_of_all_owners_and_is_a_copy() {
-        add("a1", "b1", "a2");
+    void the_first_element_of_each_owner_comes_in_its_turn() {
+        add("a1", "b1", "a2", "b2", "c1");
+        turns.remove('a', "a1");
 
-        List<String> before = turns.toList();
-        takeAll();
-
-        assertThat(before).containsExactlyInAnyOrder("a1", "a2", "b1");
-        assertThat(turns.toList()).isEmpty();
+        assertThat(turns.firstOfEach()).containsExactly("b1", "c1", "a2");
     }
 
     @ParameterizedTest

@@ -181,6 +181,7 @@ public final class AuthService {
                 proposed instanceof Command.Authenticated
                         ? member.authReplicator(call.credentials().login())
                         : member.replicator(),
+                call,
                 proposed,
                 request.getSerializedSize(),
                 call.onStoreResult(

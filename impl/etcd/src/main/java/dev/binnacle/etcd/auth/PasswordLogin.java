@@ -102,7 +102,7 @@ public final class PasswordLogin {
             return;
         }
         AuthCommand assignment = new AuthCommand.AssignToken(request.getName(), rules.revision(), randomTokenPrefix());
-        commandRunner.run(assignment, 0, call.onResult(storeResponse -> {
+        commandRunner.run(call, assignment, 0, call.onResult(storeResponse -> {
             boolean isOutdated = storeResponse.result() instanceof Result.Refused refused
                     && refused.error() == StoreError.AUTH_OLD_REVISION;
             if (isStopping) {

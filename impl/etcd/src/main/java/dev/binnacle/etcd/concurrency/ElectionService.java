@@ -74,6 +74,7 @@ public record ElectionService(ServiceContext context, KeyQueue keyQueue, Electio
         TxnOp.Put put = new TxnOp.Put(key, value, leaseId, false, false, leaseId == 0);
         context.commandRunner()
                 .run(
+                        call,
                         call.withPrincipal(ifLeaderUnchanged(request.getLeader(), key, put)),
                         request.getSerializedSize(),
                         call.onStoreResult(Result.Txn.class, (revision, result) -> {
@@ -91,6 +92,7 @@ public record ElectionService(ServiceContext context, KeyQueue keyQueue, Electio
         TxnOp deletion = new TxnOp.DeleteRange(KeyRange.single(key), false);
         context.commandRunner()
                 .run(
+                        call,
                         call.withPrincipal(ifLeaderUnchanged(request.getLeader(), key, deletion)),
                         request.getSerializedSize(),
                         call.onStoreResult(

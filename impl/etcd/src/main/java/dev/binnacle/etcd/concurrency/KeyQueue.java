@@ -202,6 +202,7 @@ public final class KeyQueue {
         private void runCommand(Command command, UnaryCall.StoreResultHandler<Result> next) {
             int requestBytes = request.name.size() + request.value.size();
             commandRunner.run(
+                    call,
                     caller.withPrincipal(command),
                     requestBytes,
                     (storeResponse, failure) -> call.onEventLoop(() -> {

@@ -45,6 +45,7 @@ public record LockService(ServiceContext context, KeyQueue keyQueue) {
                 DeleteRangeRequest.newBuilder().setKey(request.getKey()).build();
         context.commandRunner()
                 .run(
+                        call,
                         call.withPrincipal(context.requestMapper().deleteRange(deletion)),
                         deletion.getSerializedSize(),
                         call.onStoreResult(

@@ -134,6 +134,16 @@ public final class InputGate extends ChannelDuplexHandler {
         }
     }
 
+    /** Whether the client has sent bytes that the member has not looked at. */
+    public boolean holdsInput() {
+        return !held.isEmpty();
+    }
+
+    /** Whether the client has closed its side behind the bytes that wait here. */
+    public boolean holdsEndOfInput() {
+        return holdsEndOfInput;
+    }
+
     public static boolean isEndOfInput(Object event) {
         return event instanceof ChannelInputShutdownEvent
                 || (event instanceof SslCloseCompletionEvent closure && closure.isSuccess());

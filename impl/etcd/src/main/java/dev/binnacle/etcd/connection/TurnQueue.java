@@ -106,8 +106,8 @@ final class TurnQueue {
             run(step);
             step = loop.nowNs() - startNs < durationNsMax ? turn.steps.poll() : null;
         }
-        boolean isDone = turn.steps.isEmpty();
         run(turn.afterSteps);
+        boolean isDone = turn.steps.isEmpty(); // the write lets streams with unsent responses go on
 
         long durationNs = loop.countSince(startNs);
         roundRestNs -= durationNs;

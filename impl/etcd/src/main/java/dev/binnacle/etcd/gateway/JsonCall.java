@@ -3,6 +3,7 @@ package dev.binnacle.etcd.gateway;
 import com.google.protobuf.Message;
 import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.grpc.CallMetadata;
+import dev.binnacle.etcd.grpc.OpenCalls;
 import dev.binnacle.etcd.grpc.PartWriter;
 import dev.binnacle.etcd.grpc.ServedMethod;
 import dev.binnacle.etcd.grpc.SharedEvent;
@@ -60,6 +61,9 @@ final class JsonCall<Q, R> extends TransportCall<Q, R> implements HttpExchange.E
         isDelivering = false;
         handler.onReady();
         deliver();
+        if (OpenCalls.isLasting(method())) {
+            exchange.releaseRequest();
+        }
     }
 
     @Override
@@ -148,6 +152,11 @@ final class JsonCall<Q, R> extends TransportCall<Q, R> implements HttpExchange.E
     @Override
     public boolean isReady() {
         return exchange.isReady();
+    }
+
+    @Override
+    public boolean isClientReading() {
+        return exchange.isClientReading();
     }
 
     @Override

@@ -17,20 +17,21 @@ public record CallMetadata(
         @Nullable AsciiString clientVersion) {
     private static final String BEARER_PREFIX = "Bearer ";
 
-    /** Of several values, the last one counts. */
+    /** Of several values, the first one counts, as in etcd. */
     public static <T extends CharSequence> CallMetadata of(Iterable<Map.Entry<T, T>> headers) {
         String token = null;
         String authorization = null;
-        boolean requiresLeader = false;
+        CharSequence hasLeader = null;
         boolean isFromGateway = false;
         AsciiString version = null;
         for (Map.Entry<T, T> header : headers) {
+            CharSequence value = header.getValue();
             switch (header.getKey().toString()) {
-                case "token" -> token = header.getValue().toString();
-                case "authorization" -> authorization = header.getValue().toString();
-                case "hasleader" -> requiresLeader = "true".contentEquals(header.getValue());
+                case "token" -> token = token == null ? value.toString() : token;
+                case "authorization" -> authorization = authorization == null ? value.toString() : authorization;
+                case "hasleader" -> hasLeader = hasLeader == null ? value : hasLeader;
                 case "grpcgateway-accept" -> isFromGateway = true;
-                case "client-api-version" -> version = AsciiString.of(header.getValue());
+                case "client-api-version" -> version = version == null ? AsciiString.of(value) : version;
                 default -> {}
             }
         }
@@ -38,6 +39,11 @@ public record CallMetadata(
         if (shown != null && shown.startsWith(BEARER_PREFIX)) {
             shown = shown.substring(BEARER_PREFIX.length());
         }
-        return new CallMetadata(shown, requiresLeader, isFromGateway, version);
+        return new CallMetadata(shown, hasLeader != null && "true".contentEquals(hasLeader), isFromGateway, version);
+    }
+
+    /** The memory of its texts. */
+    int sizeBytes() {
+        return (token == null ? 0 : token.length()) + (clientVersion == null ? 0 : clientVersion.length());
     }
 }

@@ -3,8 +3,6 @@ package dev.binnacle.etcd.grpc;
 import com.google.protobuf.MessageLite;
 import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.etcd.http2.StreamOutput;
-import dev.binnacle.etcd.memory.ClientMemory;
-import dev.binnacle.etcd.memory.Reservation;
 import dev.binnacle.etcd.refusal.Refusal;
 import io.grpc.Status;
 import io.netty.buffer.ByteBuf;
@@ -16,41 +14,53 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** One call of any kind on its HTTP/2 stream. Owned by the event loop. */
-final class GrpcCall<Q, R> extends TransportCall<Q, R> {
+final class GrpcCall<Q, R> extends TransportCall<Q, R> implements Admission.Caller {
     private static final Logger LOG = LoggerFactory.getLogger(GrpcCall.class);
 
     private static final Status TOO_LATE =
             Refusal.TIMEOUT.status(Status.Code.DEADLINE_EXCEEDED, "context deadline exceeded");
 
     private final GrpcConnection connection;
-    private final ServedMethod.Handler<Q, R> starter;
+
     private final StreamOutput output;
     private final RequestReader<Q> requests;
     private final ResponseSender responses;
-    private final Runnable releaseCall;
+    private final Admission admission;
+    private ServedMethod.@Nullable Handler<Q, R> starter; // null after the start
     private @Nullable Listener<Q> handler; // null before the start and after the end
     private CallDeadlines.@Nullable Deadline deadline;
-    private @Nullable Reservation requestMemory;
+
     private int requestedCount;
     private boolean isDelivering;
     private boolean awaitsTurn;
-    private boolean isHalfClosed;
-    private boolean isClosed;
-    private boolean isCancelled;
-    private boolean hasEnded;
+    private Phase phase = Phase.WAITING;
 
-    /** @param releaseCall frees the memory of the call itself */
+    /** A call passes these in their order, and may skip any but the last. */
+    private enum Phase {
+        /** For its request, or for its admission. It has no handler yet. */
+        WAITING,
+        OPEN,
+        /** The handler has heard that the client sends no more. */
+        HALF_CLOSED,
+        /** The status is on its way. */
+        CLOSING,
+        ENDED,
+        /** In place of {@link #ENDED}, if the status has not left. */
+        CANCELLED
+    }
+
     GrpcCall(
             GrpcConnection connection,
             ServedMethod<Q, R> method,
             StreamOutput output,
             Http2Headers headers,
-            Runnable releaseCall) {
-        super(method.descriptor(), connection.origin, CallMetadata.of(headers));
+            CallMetadata metadata,
+            Admission admission) {
+        super(method.descriptor(), connection.origin, metadata);
         this.connection = connection;
         this.starter = method.handler();
         this.output = output;
-        this.releaseCall = releaseCall;
+        this.admission = admission;
         this.requests = new RequestReader<>(
                 method.parser(), GrpcHeaders.isGzipped(headers), connection.byteCounters.received());
         boolean isUnary = method.descriptor().getType().serverSendsOneMessage();
@@ -62,21 +72,23 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
         if (timeoutNs != GrpcHeaders.NO_TIMEOUT) {
             deadline = connection.deadlines.add(output.stream().id(), timeoutNs, this::onDeadline);
         }
-        try {
-            handler = starter.start(this);
-            if (hasEnded) {
-                tellEnd();
-            }
-        } catch (RuntimeException | Error e) {
-            onFailure(e);
-        }
+        admission.setCaller(this);
+        deliver(false);
+    }
+
+    private boolean isClosed() {
+        return phase.compareTo(Phase.CLOSING) >= 0;
+    }
+
+    private boolean hasEnded() {
+        return phase.compareTo(Phase.ENDED) >= 0;
     }
 
     // ---- requests
 
     void onFrame(ByteBuf data, boolean isLast) {
-        if (!isClosed) {
-            requests.add(data, isLast);
+        if (!isClosed()) {
+            requests.add(data, isLast, admission.hasRoom() && (phase == Phase.WAITING || !keepsRequest()));
             deliver(false);
         }
     }
@@ -87,20 +99,32 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
         deliver(false);
     }
 
+    @Override
+    public void proceed() {
+        deliver(false);
+    }
+
     /** If the handler asks for more during a delivery, the running loop delivers it. */
     private void deliver(boolean hasTurn) {
-        Listener<Q> receiver = handler;
-        if (receiver == null || isDelivering || awaitsTurn) {
+        if (isClosed() || isDelivering || awaitsTurn) {
             return;
         }
-        if (deadline != null && !isClosed && connection.deadlines.hasPassed(deadline)) {
+        if (deadline != null && connection.deadlines.hasPassed(deadline)) {
             onDeadline();
+            return;
         }
         isDelivering = true;
         try {
-            deliverRequests(receiver, hasTurn);
-            if (!isClosed && !isHalfClosed && requests.isAtEnd()) {
-                isHalfClosed = true;
+            if (phase == Phase.WAITING && isReadyToRun() && admission.mayRun()) {
+                phase = Phase.OPEN;
+                startHandler();
+            }
+            Listener<Q> receiver = handler;
+            if (receiver != null) {
+                deliverRequests(receiver, hasTurn);
+            }
+            if (receiver != null && phase == Phase.OPEN && requests.isAtEnd()) {
+                phase = Phase.HALF_CLOSED;
                 receiver.onHalfClose();
             }
             holdUnread();
@@ -111,9 +135,31 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
         }
     }
 
+    /** The handler of such a call keeps its request until it answers, and has nothing to do before it has that. */
+    private boolean keepsRequest() {
+        return !admission.isLasting() && method().getType().clientSendsOneMessage();
+    }
+
+    private boolean isReadyToRun() {
+        return !keepsRequest()
+                || (admission.hasRoomFor(requests.nextRoomBytes())
+                        && (requests.isFinal() || (requests.hasNext() && admission.arePlacesAmple())));
+    }
+
+    private void startHandler() {
+        ServedMethod.Handler<Q, R> first = starter;
+        starter = null;
+        if (first != null) {
+            handler = first.start(this);
+        }
+        if (hasEnded()) {
+            tellEnd();
+        }
+    }
+
     /** A few bytes of gzip can be megabytes of work, so each such request is a step of its own. */
     private void deliverRequests(Listener<Q> receiver, boolean hasTurn) {
-        for (boolean mayDecompress = hasTurn; !isClosed && requestedCount > 0 && requests.hasNext(); ) {
+        for (boolean mayDecompress = hasTurn; !isClosed() && requestedCount > 0 && requests.hasNext(); ) {
             if (requests.isNextCompressed() && !mayDecompress) {
                 awaitsTurn = true;
                 connection.inputTurn.execute(() -> {
@@ -125,60 +171,38 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
             mayDecompress = false;
             requestedCount--;
             ReceivedMessage<Q> request = requests.next();
-            if (requests.heldBytes() == 0) {
-                releaseRequests(); // the handler counts what it keeps
+            if (!keepsRequest()) {
+                admission.releaseRoom(); // the handler counts what it keeps
+            } else if (!admission.tryResizeRoom(requests.lastBytes())) { // gzip has named a wrong size
+                refuse();
+                return;
             }
             receiver.onMessage(request);
         }
     }
 
-    /** Counts what the handler has not got yet, and lets the client send more if the handler waits for that. */
+    /** Counts what the handler has not got yet, and lets the client send more if that is wanted and has room. */
     private void holdUnread() {
-        if (isClosed) {
+        if (isClosed()) {
             return;
         }
-        boolean awaitsFrames = requestedCount > 0 && !requests.hasNext();
-        boolean takesOne = method().getType().clientSendsOneMessage();
-        // The uploads of other calls must not end a stream, so it can also use the share in which it is counted itself.
-        if (!tryHoldIn(connection.requestMemory) && (takesOne || !tryHoldIn(connection.streamMemory))) {
+        boolean wantsFrames =
+                !requests.isFinal() && (phase == Phase.WAITING || (requestedCount > 0 && !requests.hasNext()));
+        boolean awaitsFrames = wantsFrames && admission.hasRoomFor(requests.nextRoomBytes());
+        boolean hasSurplus = phase != Phase.WAITING
+                && requestedCount == 0
+                && !requests.isAtEnd()
+                && (method().getType().clientSendsOneMessage() || !responses.isReady());
+        if (!admission.tryHold(requests.heldBytes(), awaitsFrames || hasSurplus)) {
             refuse();
-            return;
-        }
-        if (requestMemory != null) {
-            requestMemory.setWaitingForClient(awaitsFrames || takesOne || !responses.isReady());
-        }
-        if (awaitsFrames && !isHalfClosed) {
-            connection.http2.openWindow(output.stream());
-        }
-    }
-
-    /** @param share counts the unread bytes, unless an earlier one still does; if that fails, none does */
-    private boolean tryHoldIn(ClientMemory share) {
-        if (requestMemory == null) {
-            if (requests.heldBytes() == 0) {
-                return true;
-            }
-            requestMemory = share.newReservation(origin().connection(), origin().eventLoop(), this::refuse);
-        }
-        long addedBytes = requests.heldBytes() - requestMemory.sizeBytes();
-        requestMemory.release(Math.max(0, -addedBytes));
-        if (!requestMemory.tryAdd(Math.max(0, addedBytes))) {
-            releaseRequests();
-        }
-        return requestMemory != null;
-    }
-
-    private void releaseRequests() {
-        if (requestMemory != null) {
-            requestMemory.close();
-            requestMemory = null;
+        } else if (awaitsFrames && requests.missingBytes() >= 0) {
+            connection.http2.windows().expect(output.stream(), requests.missingBytes());
         }
     }
 
     private void dropRequests() {
-        isClosed = true;
         requests.clear();
-        releaseRequests();
+        admission.releaseRequests();
     }
 
     // ---- responses
@@ -205,11 +229,16 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
 
     @Override
     public boolean isReady() {
-        return !isClosed && responses.isReady();
+        return !isClosed() && responses.isReady();
+    }
+
+    @Override
+    public boolean isClientReading() {
+        return output.isClientReading();
     }
 
     private void onReady() {
-        if (handler != null && !isClosed) {
+        if (handler != null && !isClosed()) {
             handler.onReady();
         }
     }
@@ -218,7 +247,8 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
 
     @Override
     public void close(Status status) {
-        if (!isClosed) {
+        if (!isClosed()) {
+            phase = Phase.CLOSING;
             dropRequests();
             responses.sendStatus(status, (_, isSent) -> end(!isSent));
         }
@@ -229,8 +259,9 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
         cancel(TOO_LATE, Http2Error.CANCEL);
     }
 
-    /** There is no memory for the requests, or their client has stalled while others need it. */
-    private void refuse() {
+    /** Also if there is no memory for what the client has sent. */
+    @Override
+    public void refuse() {
         Status status = Refusal.forMethod(method().getFullMethodName(), Refusal.OVERLOAD);
         cancel(status, (status.equals(Refusal.OVERLOAD) ? Refusal.TOO_MANY_REQUESTS : Refusal.TRY_AGAIN).reset());
     }
@@ -261,30 +292,29 @@ final class GrpcCall<Q, R> extends TransportCall<Q, R> {
 
     /** After {@link #close}, the call ends when its status has left or is discarded. */
     void onStreamClosed() {
-        if (!isClosed) {
+        if (!isClosed()) {
             end(true);
         }
     }
 
     private void end(boolean cancels) {
-        if (hasEnded) {
+        if (hasEnded()) {
             return;
         }
-        hasEnded = true;
-        isCancelled = cancels;
+        phase = cancels || starter != null ? Phase.CANCELLED : Phase.ENDED;
         dropRequests();
         if (deadline != null) {
             connection.deadlines.remove(deadline);
         }
-        releaseCall.run();
-        tellEnd();
+        admission.close();
+        startHandler(); // it counts a call that has only waited, and hears of the end
     }
 
     private void tellEnd() {
         Listener<Q> ended = handler;
         handler = null;
         if (ended != null) {
-            ended.onEnd(isCancelled);
+            ended.onEnd(phase == Phase.CANCELLED);
         }
     }
 }

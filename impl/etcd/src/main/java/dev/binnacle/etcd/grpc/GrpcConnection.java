@@ -2,7 +2,6 @@ package dev.binnacle.etcd.grpc;
 
 import dev.binnacle.etcd.http2.Http2Server;
 import dev.binnacle.etcd.http2.StreamOutput;
-import dev.binnacle.etcd.memory.ClientMemory;
 import dev.binnacle.etcd.memory.MemoryAccount;
 import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.etcd.refusal.Refusal;
@@ -16,6 +15,7 @@ import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2FrameAdapter;
 import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2Stream;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 
@@ -25,8 +25,7 @@ public final class GrpcConnection extends Http2FrameAdapter {
     final CallOrigin origin;
     final Executor inputTurn;
     final GrpcServices.ByteCounters byteCounters;
-    final ClientMemory requestMemory;
-    final ClientMemory streamMemory;
+
     final SendAhead sendAhead;
     final CallDeadlines deadlines;
     private final GrpcServices services;
@@ -47,11 +46,10 @@ public final class GrpcConnection extends Http2FrameAdapter {
         this.inputTurn = inputTurn;
         this.services = services;
         this.byteCounters = services.byteCounters;
-        this.requestMemory = memory.of(Share.REQUESTS);
-        this.streamMemory = memory.of(Share.WATCHES);
+
         this.sendAhead = new SendAhead(memory.of(Share.RESPONSES), origin.connection());
         this.deadlines = new CallDeadlines(origin.eventLoop());
-        this.openCalls = new OpenCalls(memory, origin.connection());
+        this.openCalls = new OpenCalls(memory, origin, inputTurn, http2.windows());
         this.delay = new EmptyStreamDelay(origin.eventLoop(), memory.of(Share.CALLS), origin.connection());
         this.callKey = http2.connection().newKey();
         var _ = channel.closeFuture().addListener(_ -> deadlines.close());
@@ -65,6 +63,20 @@ public final class GrpcConnection extends Http2FrameAdapter {
                 }
             }
         });
+    }
+
+    /** The streams that are not of gRPC count there too. */
+    public OpenCalls openCalls() {
+        return openCalls;
+    }
+
+    /** The memory of a stream that keeps its headers. */
+    public static int sizeBytesOf(Http2Headers headers) {
+        int sizeBytes = OpenCalls.STREAM_BYTES;
+        for (Map.Entry<CharSequence, CharSequence> header : headers) {
+            sizeBytes += header.getKey().length() + header.getValue().length();
+        }
+        return sizeBytes;
     }
 
     /** Netty's decoder calls this overload for all headers. */
@@ -82,7 +94,7 @@ public final class GrpcConnection extends Http2FrameAdapter {
         delay.onFrame(streamId, false);
         boolean isNew = stream.getProperty(callKey) == null && !stream.isHeadersSent(); // otherwise these are trailers
         if (isNew && !endOfStream && OpenCalls.isWatch(headers.path())) {
-            delay.onWatchStream(streamId, OpenCalls.sizeBytesOf(headers), () -> begin(stream, headers));
+            delay.onWatchStream(streamId, sizeBytesOf(headers), () -> begin(stream, headers));
         } else if (isNew) {
             begin(stream, headers);
         }
@@ -103,11 +115,12 @@ public final class GrpcConnection extends Http2FrameAdapter {
         } else if (method == null) {
             refuse(output, services.unknown(path.toString()));
         } else if (output.isOpen()) { // a delayed stream may have been reset
-            Runnable release = openCalls.tryOpen(path, OpenCalls.sizeBytesOf(headers));
-            if (release == null) {
-                refuse(output, OpenCalls.refusalOf(path));
+            CallMetadata metadata = CallMetadata.of(headers);
+            Admission admission = openCalls.tryOpen(method.descriptor(), metadata.sizeBytes());
+            if (admission == null) {
+                refuse(output, OpenCalls.refusalOf(method.descriptor()));
             } else {
-                GrpcCall<?, ?> call = new GrpcCall<>(this, method, output, headers, release);
+                GrpcCall<?, ?> call = new GrpcCall<>(this, method, output, headers, metadata, admission);
                 stream.setProperty(callKey, call);
                 call.start(headers);
             }

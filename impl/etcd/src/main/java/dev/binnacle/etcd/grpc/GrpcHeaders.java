@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.grpc;
 
+import dev.binnacle.etcd.http2.RequestHeadersDecoder;
 import dev.binnacle.etcd.refusal.Refusal;
 import io.grpc.Status;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -39,16 +40,11 @@ public final class GrpcHeaders {
 
     private GrpcHeaders() {}
 
-    /** Whether a request is meant for gRPC, even if {@link #refusalOf} finds fault with it. */
-    public static boolean isGrpc(Http2Headers request) {
-        CharSequence type = request.get(HttpHeaderNames.CONTENT_TYPE);
-        return type != null && AsciiString.of(type).startsWith(TYPE);
-    }
-
     /** Returns the whole response to a request that breaks the protocol, or null. */
     static @Nullable Http2Headers refusalOf(Http2Headers request) {
         CharSequence type = request.get(HttpHeaderNames.CONTENT_TYPE, "");
-        if (!isGrpc(request) || (type.length() > TYPE.length() && "+;".indexOf(type.charAt(TYPE.length())) < 0)) {
+        if (!RequestHeadersDecoder.isGrpc(request)
+                || (type.length() > TYPE.length() && "+;".indexOf(type.charAt(TYPE.length())) < 0)) {
             String text = "invalid gRPC request content-type \"" + type + "\"";
             return refusal(HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE, Status.Code.INVALID_ARGUMENT, text);
         }
@@ -57,14 +53,14 @@ public final class GrpcHeaders {
             return refusal(HttpResponseStatus.BAD_REQUEST, Status.Code.INTERNAL, "a request may name only one host");
         }
         if (timeoutNs(request) == MALFORMED) {
-            String text = "malformed grpc-timeout: " + request.get(TIMEOUT);
+            String text = "malformed grpc-timeout: " + lastOf(request, TIMEOUT);
             return refusal(HttpResponseStatus.BAD_REQUEST, Status.Code.INTERNAL, text);
         }
         if (!HttpMethod.POST.asciiName().contentEquals(request.method())) {
             String text = "Received a HEADERS frame with :method \"" + request.method() + "\" which should be POST";
             return refusal(HttpResponseStatus.METHOD_NOT_ALLOWED, Status.Code.INTERNAL, text);
         }
-        CharSequence encoding = request.get(ENCODING, "");
+        CharSequence encoding = Objects.requireNonNullElse(lastOf(request, ENCODING), "");
         if (!encoding.isEmpty() && !isGzipped(request) && !HttpHeaderValues.IDENTITY.contentEquals(encoding)) {
             String text = "grpc: Decompressor is not installed for grpc-encoding \"" + encoding + "\"";
             return refusal(HttpResponseStatus.OK, Status.Code.UNIMPLEMENTED, text)
@@ -77,8 +73,13 @@ public final class GrpcHeaders {
         return addStatus(response(ofHttp), Refusal.INVALID_REQUEST.status(code, text));
     }
 
+    /** Of a header of the protocol itself, etcd's gRPC library takes the last value. */
+    private static @Nullable CharSequence lastOf(Http2Headers request, AsciiString name) {
+        return request.contains(name) ? request.getAll(name).getLast() : null;
+    }
+
     static long timeoutNs(Http2Headers request) {
-        CharSequence header = request.get(TIMEOUT);
+        CharSequence header = lastOf(request, TIMEOUT);
         if (header == null) {
             return NO_TIMEOUT;
         }
@@ -105,7 +106,7 @@ public final class GrpcHeaders {
     }
 
     static boolean isGzipped(Http2Headers request) {
-        return Gzip.NAME.contentEquals(request.get(ENCODING));
+        return Gzip.NAME.contentEquals(lastOf(request, ENCODING));
     }
 
     /** As in etcd, a call whose requests use gzip is answered with gzip. The client must say that it can read it. */

@@ -18,6 +18,9 @@ public final class Gzip {
     static final AsciiString NAME = AsciiString.of("gzip");
     static final int BUFFER_BYTES = 4 << 10;
 
+    /** No compressed byte stands for more. */
+    static final int RATIO_MAX = 1_032;
+
     private Gzip() {}
 
     /** Takes over a message with its prefix, and returns the compressed one with its own. */

@@ -22,6 +22,7 @@ final class RequestReader<Q> {
     private byte[] bytes = EMPTY;
     private int start;
     private int end;
+    private int lastBytes;
     private boolean isOver;
 
     /** @param byteCounter gets the uncompressed size of each request */
@@ -31,14 +32,14 @@ final class RequestReader<Q> {
         this.byteCounter = byteCounter;
     }
 
-    /** The array grows only with what has arrived, and not beyond a message that is still incomplete. */
-    void add(ByteBuf frame, boolean isLast) {
+    /** The array grows with what has arrived, or at once if {@code hasRoom}, but not beyond an incomplete message. */
+    void add(ByteBuf frame, boolean isLast, boolean hasRoom) {
         int frameBytes = frame.readableBytes();
         int unreadBytes = end - start;
         if (frameBytes > bytes.length - end) {
-            long sizeBytes = 2L * unreadBytes + frameBytes;
+            long sizeBytes = (long) unreadBytes + unreadBytes / 8 + frameBytes;
             if (hasPrefix() && unreadBytes + frameBytes <= nextBytes()) {
-                sizeBytes = Math.min(sizeBytes, nextBytes());
+                sizeBytes = hasRoom && !isNextTooLarge() ? nextBytes() : Math.min(sizeBytes, nextBytes());
             }
             byte[] larger = new byte[Math.toIntExact(sizeBytes)];
             System.arraycopy(bytes, start, larger, 0, unreadBytes);
@@ -67,6 +68,43 @@ final class RequestReader<Q> {
         return bytes.length;
     }
 
+    /** The memory that the next request takes, once its size is known. A refused one takes none. */
+    long nextRoomBytes() {
+        if (!hasPrefix() || isNextTooLarge()) {
+            return 0;
+        }
+        return nextBytes() + (isNextCompressed() ? Math.min(parser.sizeBytesMax, nextPlainBytes()) : 0);
+    }
+
+    /** gzip names the size in its last bytes (RFC 1952 §2.3.1). Before those have arrived, only a limit is known. */
+    private long nextPlainBytes() {
+        if (missingBytes() > 0) {
+            return Gzip.RATIO_MAX * contentBytes();
+        }
+        int sizeOffset = start + (int) nextBytes() - Integer.BYTES;
+        return Integer.toUnsignedLong(
+                Integer.reverseBytes(ByteBuffer.wrap(bytes).getInt(sizeOffset)));
+    }
+
+    /** What the client must still send of the next request, as far as that is known. */
+    long missingBytes() {
+        return (hasPrefix() ? nextBytes() : TransportCall.PREFIX_BYTES) - (end - start);
+    }
+
+    /** Whether the member needs no further frame to answer a call with one request. */
+    boolean isFinal() {
+        return isOver || isNextTooLarge();
+    }
+
+    private boolean isNextTooLarge() {
+        return hasPrefix() && contentBytes() > parser.sizeBytesMax;
+    }
+
+    /** The memory that the last request of {@link #next} keeps. */
+    int lastBytes() {
+        return lastBytes;
+    }
+
     /** Whether the client has ended the stream, and all its requests are read. */
     boolean isAtEnd() {
         return isOver && start == end;
@@ -74,8 +112,7 @@ final class RequestReader<Q> {
 
     /** Whether {@link #next} needs no further frame. A request that is too large is refused by its prefix. */
     boolean hasNext() {
-        return (isOver && start < end)
-                || (hasPrefix() && (nextBytes() <= end - start || contentBytes() > parser.sizeBytesMax));
+        return (isOver && start < end) || (hasPrefix() && nextBytes() <= end - start) || isNextTooLarge();
     }
 
     boolean isNextCompressed() {
@@ -84,9 +121,8 @@ final class RequestReader<Q> {
 
     ReceivedMessage<Q> next() {
         if (!hasPrefix() || contentBytes() > Math.min(parser.sizeBytesMax, end - start - TransportCall.PREFIX_BYTES)) {
-            ReceivedMessage<Q> failure = hasPrefix() && contentBytes() > parser.sizeBytesMax
-                    ? parser.tooLarge(contentBytes())
-                    : ReceivedMessage.malformed("unexpected EOF");
+            ReceivedMessage<Q> failure =
+                    isNextTooLarge() ? parser.tooLarge(contentBytes()) : ReceivedMessage.malformed("unexpected EOF");
             clear();
             return failure;
         }
@@ -121,6 +157,7 @@ final class RequestReader<Q> {
 
     private ReceivedMessage<Q> parse(ByteString message) {
         byteCounter.accept(message.size());
+        lastBytes = message.size();
         return parser.parse(message);
     }
 

@@ -17,6 +17,7 @@ public abstract class TransportCall<Q, R> {
     private final MethodDescriptor<Q, R> method;
     private final CallOrigin origin;
     private final CallMetadata metadata;
+    private final long arrivalNs = System.nanoTime();
 
     /** What the client does. */
     public interface Listener<Q> {
@@ -50,6 +51,11 @@ public abstract class TransportCall<Q, R> {
         return metadata;
     }
 
+    /** For the metrics, which include the wait for memory. */
+    public final long arrivalNs() {
+        return arrivalNs;
+    }
+
     /** Lets the listener get so many further messages. */
     public abstract void request(int count);
 
@@ -71,6 +77,11 @@ public abstract class TransportCall<Q, R> {
 
     /** Whether the client can receive more responses. */
     public abstract boolean isReady();
+
+    /** Whether responses that have not left wait only for those of other calls of the connection. */
+    public boolean isClientReading() {
+        return false;
+    }
 
     public abstract void close(Status status);
 

@@ -32,20 +32,29 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
     private record PendingHttpRequest(
             HttpRequest request,
             FullHttpRequest head,
-            @Nullable HttpResponse refusal) {}
+            @Nullable HttpResponse refusal,
+            Runnable releaseBody) {}
 
     private final LimitedHttpService httpService;
     private final HttpClientIdentity client;
     private final InputGate input;
+    private final Http1BodyLimiter bodies;
     private final ArrayDeque<PendingHttpRequest> waiting = new ArrayDeque<>();
     private @Nullable HttpExchange current;
     private Runnable afterResponse = () -> {};
     private boolean isInputClosed;
 
-    Http1RequestHandler(LimitedHttpService httpService, HttpClientIdentity client, InputGate input) {
+    Http1RequestHandler(
+            LimitedHttpService httpService, HttpClientIdentity client, InputGate input, Http1BodyLimiter bodies) {
         this.input = input;
+        this.bodies = bodies;
         this.httpService = httpService;
         this.client = client;
+    }
+
+    @Override
+    public void handlerAdded(ChannelHandlerContext context) {
+        bodies.onWaitChanged(() -> updateInput(context));
     }
 
     @Override
@@ -60,7 +69,7 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
                     name -> head.headers().get(name, ""),
                     client,
                     refusal != null ? new byte[0] : ByteBufUtil.getBytes(request.content()));
-            waiting.add(new PendingHttpRequest(pending, head, refusal));
+            waiting.add(new PendingHttpRequest(pending, head, refusal, bodies.takeRoom()));
         } finally {
             ReferenceCountUtil.release(message);
         }
@@ -98,13 +107,25 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
         if (current == null && !waiting.isEmpty()) {
             serve(context, waiting.remove());
         }
-        input.setClosed(isFull());
+        updateInput(context);
         if (isInputClosed) {
             HttpExchange exchange = current;
             // A response that is ready is already queued on the event loop, and goes first.
             context.executor()
                     .execute(exchange == null ? context::close : () -> exchange.onInputClosed(context::close));
         }
+    }
+
+    private void updateInput(ChannelHandlerContext context) {
+        if (current == null && context.channel().isActive()) {
+            bodies.onIdle(context);
+        }
+        input.setClosed(isFull() || bodies.isWaiting());
+    }
+
+    private void dropWaiting() {
+        waiting.forEach(pending -> pending.releaseBody().run());
+        waiting.clear();
     }
 
     private void serve(ChannelHandlerContext context, PendingHttpRequest pending) {
@@ -115,7 +136,11 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
             serveNext(context);
         });
         current = new HttpExchange(
-                context.executor(), input.outputTurn(), ClientConnections.of(context.channel()), responseWriter);
+                context.executor(),
+                input.outputTurn(),
+                ClientConnections.of(context.channel()),
+                responseWriter,
+                pending.releaseBody());
         if (pending.refusal() != null) {
             current.respond(pending.refusal());
         } else {
@@ -134,7 +159,7 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        waiting.clear();
+        dropWaiting();
         if (current != null) {
             current.onDisconnect();
         }
@@ -149,7 +174,7 @@ final class Http1RequestHandler extends ChannelDuplexHandler {
         if (current == null || current.isComplete()) {
             closeConnection.run();
         } else {
-            waiting.clear();
+            dropWaiting();
             afterResponse = closeConnection;
         }
     }

@@ -60,6 +60,11 @@ record Http2ResponseWriter(Http2Server connection, StreamOutput output, boolean 
     }
 
     @Override
+    public boolean isClientReading() {
+        return output.isClientReading();
+    }
+
+    @Override
     public void reset() {
         output.reset(Refusal.RESPONSE_NOT_READ.reset());
         connection.closeIfStuck();

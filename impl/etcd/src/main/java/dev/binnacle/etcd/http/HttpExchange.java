@@ -48,6 +48,7 @@ public final class HttpExchange {
     private final EventExecutor eventLoop;
     private final Executor outputTurn;
     private final ClientConnection clientConnection;
+    private final Runnable releaseRequest;
     private ResponseWriter responseWriter;
     private final Map<String, String> headers = new LinkedHashMap<>();
     private ExchangeListener listener = NO_LISTENER;
@@ -59,7 +60,9 @@ public final class HttpExchange {
             EventExecutor eventLoop,
             Executor outputTurn,
             ClientConnection clientConnection,
-            ResponseWriter responseWriter) {
+            ResponseWriter responseWriter,
+            Runnable releaseRequest) {
+        this.releaseRequest = releaseRequest;
         this.outputTurn = outputTurn;
         this.clientConnection = clientConnection;
         this.eventLoop = eventLoop;
@@ -69,6 +72,16 @@ public final class HttpExchange {
     /** For a call of the JSON gateway. As in etcd, the certificate of its client does not count. */
     public CallOrigin originOfCall(@Nullable SocketAddress remote) {
         return new CallOrigin(eventLoop, outputTurn, clientConnection, remote, "", true);
+    }
+
+    /** Frees the memory of the request before its response is complete, for a call that lasts. */
+    public void releaseRequest() {
+        releaseRequest.run();
+    }
+
+    private void complete() {
+        isComplete = true;
+        releaseRequest();
     }
 
     public void setListener(ExchangeListener newListener) {
@@ -103,7 +116,7 @@ public final class HttpExchange {
         try {
             eventLoop.execute(() -> {
                 if (!isComplete) {
-                    isComplete = true;
+                    complete();
                     responseWriter.respond(response.with(headers)).addListener(sent -> listener.onResponseWritten());
                 }
             });
@@ -166,9 +179,14 @@ public final class HttpExchange {
         return !isComplete && pendingBytes < PENDING_BYTES_MAX;
     }
 
+    /** See {@link ResponseWriter#isClientReading}. */
+    public boolean isClientReading() {
+        return responseWriter.isClientReading();
+    }
+
     public void endResponse() {
         if (!isComplete) {
-            isComplete = true;
+            complete();
             responseWriter.endResponse();
             reportIfWritten();
         }
@@ -197,7 +215,7 @@ public final class HttpExchange {
 
     void onDisconnect() {
         if (!isComplete) {
-            isComplete = true;
+            complete();
             listener.onDisconnect();
         }
     }

@@ -6,7 +6,6 @@ import dev.binnacle.etcd.connection.InputGate;
 import dev.binnacle.etcd.grpc.CallOrigin;
 import dev.binnacle.etcd.grpc.GrpcConnection;
 import dev.binnacle.etcd.http2.Http2Server;
-import dev.binnacle.etcd.memory.Share;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -107,19 +106,20 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
                 input.outputTurn(),
                 ClientConnections.of(channel),
                 client.address(),
-                client.commonName().orElse(""),
+                client.userName(),
                 false);
-        Http2Server http2 = Http2Server.create(port.streamsMax(), port.pingRules());
-        Http2FrameListener streams = new GrpcConnection(
+        Http2Server http2 = Http2Server.create(
+                port.streamsMax(), port.pingRules(), port.http().requestMemory().wideWindows(), channel.eventLoop());
+        GrpcConnection grpc = new GrpcConnection(
                 channel,
                 http2,
                 origin,
                 input.inputTurn(),
                 port.grpc(),
                 port.http().requestMemory());
-        if (port.protocols() != Port.Protocols.GRPC) {
-            streams = new Http2RequestHandler(http2, streams, port, client, input.outputTurn());
-        }
+        Http2FrameListener streams = port.protocols() == Port.Protocols.GRPC
+                ? grpc
+                : new Http2RequestHandler(http2, grpc, port, client, input.outputTurn());
         context.pipeline().addLast(input);
         http2.start(context.pipeline(), streams);
         context.pipeline().remove(this);
@@ -129,6 +129,7 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
     private void startHttp1(ChannelHandlerContext context) {
         context.channel().config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         InputGate input = InputGate.forHttp1(turns);
+        Http1BodyLimiter bodies = new Http1BodyLimiter(port.http());
         HttpDecoderConfig lenient = new HttpDecoderConfig()
                 .setStrictLineParsing(false)
                 .setMaxInitialLineLength(HTTP1_HEADER_BYTES_MAX)
@@ -137,9 +138,9 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
                 .addLast(input)
                 .addLast(new HttpServerCodec(lenient, Integer.MAX_VALUE)) // the gate limits the pipelined requests
                 .addLast(new HeaderSpelling())
-                .addLast(new Http1BodyLimiter(port.http().requestMemory().of(Share.REQUESTS)))
+                .addLast(bodies)
                 .addLast(new HttpObjectAggregator(port.http().bodyBytesMax()))
-                .addLast(new Http1RequestHandler(port.http(), HttpClientIdentity.of(context.pipeline()), input))
+                .addLast(new Http1RequestHandler(port.http(), HttpClientIdentity.of(context.pipeline()), input, bodies))
                 .remove(this);
     }
 

@@ -28,6 +28,11 @@ interface ResponseWriter {
         return sendChunk(part);
     }
 
+    /** Whether what has not left waits only for other responses of the connection. */
+    default boolean isClientReading() {
+        return false;
+    }
+
     void endResponse();
 
     /** Discards what the client has not received yet, and ends the response or the whole connection. */

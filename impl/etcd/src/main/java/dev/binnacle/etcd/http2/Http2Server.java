@@ -1,6 +1,8 @@
 package dev.binnacle.etcd.http2;
 
+import dev.binnacle.etcd.connection.InputGate;
 import dev.binnacle.etcd.connection.SocketQueue;
+import dev.binnacle.etcd.memory.WideWindows;
 import dev.binnacle.etcd.refusal.Refusal;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -14,12 +16,8 @@ import io.netty.handler.codec.http2.DefaultHttp2ConnectionDecoder;
 import io.netty.handler.codec.http2.DefaultHttp2ConnectionEncoder;
 import io.netty.handler.codec.http2.DefaultHttp2FrameReader;
 import io.netty.handler.codec.http2.DefaultHttp2FrameWriter;
-import io.netty.handler.codec.http2.DefaultHttp2Headers;
-import io.netty.handler.codec.http2.DefaultHttp2HeadersDecoder;
 import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
-import io.netty.handler.codec.http2.DefaultHttp2LocalFlowController;
 import io.netty.handler.codec.http2.DefaultHttp2RemoteFlowController;
-import io.netty.handler.codec.http2.Http2CodecUtil;
 import io.netty.handler.codec.http2.Http2Connection;
 import io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.netty.handler.codec.http2.Http2ConnectionDecoder;
@@ -29,12 +27,11 @@ import io.netty.handler.codec.http2.Http2Error;
 import io.netty.handler.codec.http2.Http2Exception;
 import io.netty.handler.codec.http2.Http2FrameListener;
 import io.netty.handler.codec.http2.Http2FrameListenerDecorator;
-import io.netty.handler.codec.http2.Http2Headers;
 import io.netty.handler.codec.http2.Http2HeadersEncoder;
-import io.netty.handler.codec.http2.Http2LocalFlowController;
 import io.netty.handler.codec.http2.Http2PromisedRequestVerifier;
 import io.netty.handler.codec.http2.Http2Settings;
 import io.netty.handler.codec.http2.Http2Stream;
+import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -47,7 +44,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * The member's side of one HTTP/2 connection. Netty decodes the frames, compresses the headers and keeps the windows.
+ * The member's side of one HTTP/2 connection. Netty decodes the frames, compresses the headers and keeps the client's
+ * windows.
  * Owned by the event loop.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a failed write closes the connection, which the handlers observe
@@ -56,12 +54,6 @@ public final class Http2Server extends Http2ConnectionHandler {
 
     /** The default of Go's gRPC library, which etcd uses. */
     private static final int HEADERS_BYTES_MAX = 16 << 20;
-
-    /** The largest usual request needs no further round trip. */
-    private static final int STREAM_WINDOW_BYTES = 2 << 20;
-
-    /** As large as etcd lets it grow. It is renewed as the frames arrive, so a waiting stream holds back no other. */
-    private static final int CONNECTION_WINDOW_BYTES = 16 << 20;
 
     /** Data waits while the socket's queue is full. Headers, resets and acknowledgements cannot, and end here. */
     private static final int QUEUED_BYTES_MAX = 4 << 20;
@@ -74,6 +66,8 @@ public final class Http2Server extends Http2ConnectionHandler {
 
     final FrameBuffer frames;
     final StreamTurns streamTurns;
+    final Pace outputPace;
+    private final ReceiveWindows windows;
     private final Pings pings;
     private final Queue<Http2Stream> endedEarly = new ArrayDeque<>(1);
     private final Runnable flushIfDue = this::flushIfDue;
@@ -91,46 +85,45 @@ public final class Http2Server extends Http2ConnectionHandler {
     }
 
     private Http2Server(
-            Http2ConnectionEncoder encoder, FrameBuffer frames, StreamTurns streamTurns, Pings.Rules pingRules) {
+            Http2ConnectionEncoder encoder,
+            FrameBuffer frames,
+            StreamTurns streamTurns,
+            Pings.Rules pingRules,
+            Pace outputPace) {
         super(newDecoder(encoder), encoder, settingsOf(encoder.connection()), true);
         this.frames = frames;
         this.streamTurns = streamTurns;
+        this.outputPace = outputPace;
+        this.windows = (ReceiveWindows) encoder.connection().local().flowController();
         this.pings = new Pings(pingRules, encoder.frameWriter(), frames::streamBytes);
     }
 
-    public static Http2Server create(int streamsMax, Pings.Rules pingRules) {
+    public static Http2Server create(
+            int streamsMax, Pings.Rules pingRules, WideWindows places, EventExecutor eventLoop) {
         Http2Connection connection = new DefaultHttp2Connection(true);
         connection.remote().maxActiveStreams(streamsMax);
         StreamTurns turns = new StreamTurns(connection);
         connection.remote().flowController(new DefaultHttp2RemoteFlowController(connection, turns));
-        float updateRatio = DefaultHttp2LocalFlowController.DEFAULT_WINDOW_UPDATE_RATIO;
-        connection.local().flowController(new DefaultHttp2LocalFlowController(connection, updateRatio, true));
+        connection.local().flowController(new ReceiveWindows(connection, places, eventLoop));
         Http2HeadersEncoder hpack = new DefaultHttp2HeadersEncoder();
         var encoder = new DefaultHttp2ConnectionEncoder(connection, new DefaultHttp2FrameWriter(hpack));
-        return new Http2Server(encoder, new FrameBuffer(hpack), turns, pingRules);
+        return new Http2Server(encoder, new FrameBuffer(hpack), turns, pingRules, new Pace(eventLoop.ticker()));
     }
 
     private static Http2ConnectionDecoder newDecoder(Http2ConnectionEncoder encoder) {
-        var hpack = new DefaultHttp2HeadersDecoder(true, false, HEADERS_BYTES_MAX) {
-            // Netty's checks of single fields would refuse an empty authority, which etcd accepts.
-            @Override
-            protected Http2Headers newHeaders() {
-                return new DefaultHttp2Headers(false, numberOfHeadersGuess());
-            }
-        };
         return new DefaultHttp2ConnectionDecoder(
                 encoder.connection(),
                 encoder,
-                new DefaultHttp2FrameReader(hpack),
+                new DefaultHttp2FrameReader(new RequestHeadersDecoder(HEADERS_BYTES_MAX)),
                 Http2PromisedRequestVerifier.ALWAYS_VERIFY,
                 /* autoAckSettings= */ true,
                 /* autoAckPing= */ false,
-                /* validateHeaders= */ true);
+                /* validateHeaders= */ false);
     }
 
     private static Http2Settings settingsOf(Http2Connection connection) {
         return new Http2Settings()
-                .initialWindowSize(STREAM_WINDOW_BYTES)
+                .initialWindowSize(connection.local().flowController().initialWindowSize())
                 .maxConcurrentStreams(connection.remote().maxActiveStreams())
                 .maxHeaderListSize(HEADERS_BYTES_MAX);
     }
@@ -146,13 +139,21 @@ public final class Http2Server extends Http2ConnectionHandler {
     public void handlerAdded(ChannelHandlerContext added) throws Exception {
         context = added;
         super.handlerAdded(added);
-        int missingBytes = CONNECTION_WINDOW_BYTES - Http2CodecUtil.DEFAULT_WINDOW_SIZE;
-        decoder().flowController().incrementWindowSize(connection().connectionStream(), missingBytes);
-        flushSoon();
+        windows.start(this);
+    }
+
+    public ReceiveWindows windows() {
+        return windows;
     }
 
     public ChannelHandlerContext context() {
         return Objects.requireNonNull(context);
+    }
+
+    /** The frames with which the client has made room may then wait behind a burst of its requests. */
+    boolean isBehindItsInput() {
+        InputGate input = context().pipeline().get(InputGate.class);
+        return input != null && input.holdsInput();
     }
 
     /** Flushes after the tasks that are waiting, so that the responses of a batch leave together. */
@@ -178,18 +179,6 @@ public final class Http2Server extends Http2ConnectionHandler {
         super.flush(own);
         if (own.channel().isActive() && own.channel().bytesBeforeWritable() > QUEUED_BYTES_MAX) {
             SocketQueue.closeUnread(own);
-        }
-    }
-
-    /** Lets the client send as much again as the stream has received. */
-    public void openWindow(Http2Stream stream) {
-        Http2LocalFlowController windows = decoder().flowController();
-        try {
-            if (windows.consumeBytes(stream, windows.unconsumedBytes(stream))) {
-                flushSoon();
-            }
-        } catch (Http2Exception e) {
-            onError(context(), false, e);
         }
     }
 
@@ -265,8 +254,26 @@ public final class Http2Server extends Http2ConnectionHandler {
     @Override
     protected void onStreamError(
             ChannelHandlerContext own, boolean isOutbound, Throwable cause, Http2Exception.StreamException error) {
+        openIfNew(error.streamId());
         if (error.error() != Http2Error.STREAM_CLOSED || connection().stream(error.streamId()) != null) {
             super.onStreamError(own, isOutbound, cause, error);
+        }
+    }
+
+    /** Netty has not opened a stream that it refuses at its headers, and would end the connection at its next frame. */
+    private void openIfNew(int streamId) {
+        Http2Connection.Endpoint<?> client = connection().remote();
+        if (!client.isValidStreamId(streamId) || connection().streamMayHaveExisted(streamId)) {
+            return;
+        }
+        int streamsMax = client.maxActiveStreams();
+        try {
+            client.maxActiveStreams(Integer.MAX_VALUE);
+            client.createStream(streamId, false);
+        } catch (Http2Exception e) {
+            LOG.debug("a stream has begun after the end of its connection", e);
+        } finally {
+            client.maxActiveStreams(streamsMax);
         }
     }
 

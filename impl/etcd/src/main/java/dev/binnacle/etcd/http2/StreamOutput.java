@@ -21,6 +21,7 @@ public final class StreamOutput {
     private final Http2Server connection;
     private final Http2Stream stream;
     private boolean hasEnded;
+    private long lastFrameNs;
 
     /** Runs exactly once for each write, when its bytes are no longer in this process. It must not flush. */
     @FunctionalInterface
@@ -32,6 +33,7 @@ public final class StreamOutput {
     public StreamOutput(Http2Server connection, Http2Stream stream) {
         this.connection = connection;
         this.stream = stream;
+        this.lastFrameNs = connection.outputPace.add(0);
     }
 
     public Http2Stream stream() {
@@ -40,6 +42,16 @@ public final class StreamOutput {
 
     public boolean isOpen() {
         return !hasEnded && stream.state().localSideOpen() && !stream.isResetSent();
+    }
+
+    /** Whether the client reads the connection at a fair pace, and does not hold this stream back. */
+    public boolean isClientReading() {
+        if (connection.isBehindItsInput()) {
+            return true;
+        }
+        return connection.outputPace.isMoving()
+                && (connection.outputPace.isRecent(lastFrameNs)
+                        || connection.encoder().flowController().windowSize(stream) > 0);
     }
 
     /** @param headers must fit into one frame */
@@ -120,6 +132,7 @@ public final class StreamOutput {
                 lastFrame =
                         connection.frames.addData(stream.id(), data, frameBytes, endsStream && frameBytes == restBytes);
                 restBytes -= frameBytes;
+                lastFrameNs = frameBytes > 0 ? connection.outputPace.add(frameBytes) : lastFrameNs;
             }
         }
 

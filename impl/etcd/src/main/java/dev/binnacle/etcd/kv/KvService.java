@@ -13,9 +13,6 @@ import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.api.TxnResponse;
 import dev.binnacle.etcd.grpc.ServedMethod;
-import dev.binnacle.etcd.memory.ClientMemory;
-import dev.binnacle.etcd.memory.MemoryAccount;
-import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.etcd.parts.LargeResponses;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.InvalidRequestException;
@@ -27,6 +24,7 @@ import dev.binnacle.etcd.service.ReadExecutor;
 import dev.binnacle.etcd.service.RequestMapper;
 import dev.binnacle.etcd.service.RequestMetrics;
 import dev.binnacle.etcd.service.ResponseMapper;
+import dev.binnacle.etcd.service.ResponseSizes;
 import dev.binnacle.etcd.service.ServiceContext;
 import dev.binnacle.statemachine.request.ResponseCallback;
 import dev.binnacle.store.Result;
@@ -51,12 +49,7 @@ public final class KvService {
     private final ReadExecutor readExecutor;
     private final LargeResponses largeResponses;
 
-    private final ClientMemory requestMemory;
-
-    public KvService(
-            ServiceContext context, ReadExecutor readExecutor, LargeResponses largeResponses, MemoryAccount memory) {
-
-        this.requestMemory = memory.of(Share.REQUESTS);
+    public KvService(ServiceContext context, ReadExecutor readExecutor, LargeResponses largeResponses) {
         this.member = context.member();
         this.requestMapper = context.requestMapper();
         this.responseMapper = context.responseMapper();
@@ -79,17 +72,12 @@ public final class KvService {
     private void range(RangeRequest request, UnaryCall<RangeResponse> call) throws InvalidRequestException {
         long startNs = System.nanoTime();
         RangeQuery query = requestMapper.range(request);
-        holdRead(call, request.getSerializedSize());
+
         if (request.getSerializable()) {
             range(member.view(), query, startNs, call);
         } else {
             member.linearizableView(call.<View>onResult(view -> range(view, query, startNs, call)));
         }
-    }
-
-    /** While a read waits, the member has its message and its query. */
-    private void holdRead(UnaryCall<?> call, int requestBytes) throws InvalidRequestException {
-        call.holdRequest(requestMemory, 2L * requestBytes);
     }
 
     private void range(View view, RangeQuery query, long startNs, UnaryCall<RangeResponse> call) {
@@ -135,7 +123,7 @@ public final class KvService {
         return (response, failure) -> {
             if (response == null || !response.result().hasStoredKeys()) {
                 onSmall.accept(response, failure);
-            } else if (call.tryReserve(call.sizeOf(response.result()))) {
+            } else if (call.tryCount(call.sizeOf(response.result()))) {
                 largeResponses.trySend(call, responseMapper.header(response.revision()), response.result(), () -> true);
             } else {
                 call.fail(EtcdErrors.RESPONSE_MEMORY_FULL);
@@ -151,8 +139,13 @@ public final class KvService {
                 put,
                 WriteAdmission.cost(request),
                 request.getSerializedSize(),
+                responseBytesOf(put, call),
                 call.onStoreResult(
                         Result.Put.class, (revision, result) -> call.send(responseMapper.put(revision, result))));
+    }
+
+    private long responseBytesOf(TxnOp write, UnaryCall<?> call) {
+        return ResponseSizes.ofWrite(write, member.view(), call.memory().reservation());
     }
 
     private void deleteRange(DeleteRangeRequest request, UnaryCall<DeleteRangeResponse> call)
@@ -163,6 +156,7 @@ public final class KvService {
                 deleteRange,
                 0,
                 request.getSerializedSize(),
+                responseBytesOf(deleteRange, call),
                 onWritten(
                         call,
                         Result.DeleteRange.class,
@@ -179,13 +173,14 @@ public final class KvService {
                     txn,
                     WriteAdmission.cost(request),
                     request.getSerializedSize(),
+                    responseBytesOf(txn, call),
                     onWritten(
                             call,
                             Result.Txn.class,
                             (revision, result) -> call.send(responseMapper.txn(revision, result))));
             return;
         }
-        holdRead(call, request.getSerializedSize());
+
         if (isSerializable(request)) {
             readOnlyTxn(member.view(), txn, startNs, call);
         } else {
@@ -255,6 +250,7 @@ public final class KvService {
     private void compact(CompactionRequest request, UnaryCall<CompactionResponse> call) {
         long revision = request.getRevision();
         commandRunner.run(
+                call,
                 call.withPrincipal(new Command.Compact(revision)),
                 request.getSerializedSize(),
                 call.onStoreResult(Result.Done.class, (storeRevision, result) -> {

@@ -101,6 +101,7 @@ public final class LeaseService {
         }
         long leaseId = request.getID() == 0 ? randomId(random) : request.getID();
         commandRunner.run(
+                call,
                 call.withPrincipal(new Command.LeaseGrant(leaseId, Math.max(request.getTTL(), ttlSecondsMin))),
                 request.getSerializedSize(),
                 call.onStoreResult(
@@ -123,6 +124,7 @@ public final class LeaseService {
 
     private void revoke(LeaseRevokeRequest request, UnaryCall<LeaseRevokeResponse> call) {
         commandRunner.run(
+                call,
                 call.withPrincipal(new Command.LeaseRevoke(request.getID())),
                 request.getSerializedSize(),
                 call.onStoreResult(

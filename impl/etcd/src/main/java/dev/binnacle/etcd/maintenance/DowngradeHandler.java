@@ -85,6 +85,7 @@ final class DowngradeHandler {
 
     private void setTarget(String target, DowngradeRequest request, UnaryCall<DowngradeResponse> call) {
         commandRunner.run(
+                call,
                 call.withPrincipal(new Command.SetDowngradeTarget(target)),
                 request.getSerializedSize(),
                 call.onStoreResult(Result.Done.class, (revision, done) -> send(revision, call)));

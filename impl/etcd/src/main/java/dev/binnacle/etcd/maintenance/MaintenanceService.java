@@ -94,6 +94,7 @@ public final class MaintenanceService {
             return;
         }
         commandRunner.run(
+                call,
                 call.withPrincipal(new Command.AlarmChange(isRaised, new Alarm(request.getMemberID(), kinds[kind]))),
                 request.getSerializedSize(),
                 call.onStoreResult(

@@ -90,12 +90,25 @@ final class SnapshotStreamHandler {
         @Override
         public void onHalfClose() {
             stream.authenticate(caller -> {
-                if (buffers.tryAdd(COPY_BYTES)) {
-                    member.maintenance().copyDatabase((copy, failure) -> start(caller, copy, failure));
+                if (buffers.tryReserve(COPY_BYTES)) {
+                    copy(caller);
                 } else {
-                    stream.close(EtcdErrors.TOO_MANY_REQUESTS);
+                    buffers.await(COPY_BYTES, isReserved -> stream.onEventLoop(() -> onMemory(caller, isReserved)));
                 }
             });
+        }
+
+        private void onMemory(Credentials caller, boolean isReserved) {
+            if (isReserved && !stream.isClosed()) {
+                copy(caller);
+            } else {
+                buffers.release();
+                stream.close(EtcdErrors.STOPPED);
+            }
+        }
+
+        private void copy(Credentials caller) {
+            member.maintenance().copyDatabase((copy, failure) -> start(caller, copy, failure));
         }
 
         private void start(Credentials caller, @Nullable DatabaseCopy copy, @Nullable RequestFailure failure) {

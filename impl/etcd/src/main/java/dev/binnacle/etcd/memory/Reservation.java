@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,10 @@ public final class Reservation {
     private volatile boolean isWaitingForClient;
     private volatile long sinceNs;
     private volatile boolean isClosed;
-    private @Nullable Reservation whole; // set before this one is used
+    private volatile ClientMemory.@Nullable Waiter waiter; // of the last wait
+    // Set before this one is used.
+    private @Nullable Reservation whole;
+    private BooleanSupplier isExcused = () -> false;
 
     Reservation(ClientMemory memory, ClientConnection connection, Executor eventLoop, Runnable endCall) {
         this.memory = memory;
@@ -33,7 +37,13 @@ public final class Reservation {
     public Reservation extendInto(ClientMemory other, Runnable end) {
         Reservation extension = other.newReservation(connection, eventLoop, end);
         extension.whole = this;
-        return extension;
+        return extension.excusedWhile(isExcused);
+    }
+
+    /** The client does not count as stalled while it is busy with its other calls, which the event loop is asked. */
+    public Reservation excusedWhile(BooleanSupplier isClientBusy) {
+        isExcused = isClientBusy;
+        return this;
     }
 
     public ClientConnection connection() {
@@ -45,7 +55,7 @@ public final class Reservation {
     }
 
     public boolean tryAdd(long sizeBytes) {
-        boolean isAdded = sizeBytes == 0 || tryTake(sizeBytes);
+        boolean isAdded = sizeBytes == 0 || tryTake(sizeBytes, false);
         releaseIfClosed();
         if (!isAdded) {
             memory.shortfalls.increment();
@@ -53,17 +63,22 @@ public final class Reservation {
         return isAdded;
     }
 
-    /** Adds a part of a request, whose rest the client has still to send. */
-    public boolean tryAddReceived(long sizeBytes) {
-        boolean isAdded = tryAdd(sizeBytes);
-        if (sizeBytes > 0) {
-            setWaitingForClient(true);
+    /** As {@link #tryAdd}, for memory that is in use already and so cannot wait. It may exceed the share. */
+    public boolean tryAddUsed(long sizeBytes) {
+        if (tryAdd(sizeBytes)) {
+            return true;
         }
-        return isAdded;
+        if (!memory.tryOverdraw(sizeBytes)) {
+            return false;
+        }
+        ownBytes.addAndGet(sizeBytes);
+        connection.add(memory.share, sizeBytes);
+        releaseIfClosed();
+        return true;
     }
 
-    boolean tryTake(long sizeBytes) {
-        if (memory.tryTake(sizeBytes, ownBytes.get(), connection)) {
+    boolean tryTake(long sizeBytes, boolean hasTurn) {
+        if (memory.tryTake(this, sizeBytes, ownBytes.get(), hasTurn)) {
             ownBytes.addAndGet(sizeBytes);
         } else if (memory.tryTakeReserve(sizeBytes, connection)) {
             reserveBytes.addAndGet(sizeBytes);
@@ -75,13 +90,15 @@ public final class Reservation {
     }
 
     /**
-     * Adds {@code sizeBytes} in the turn of its connection. It must hold nothing, or calls could wait for each other.
+     * Adds {@code sizeBytes} in the turn of its connection. What it holds must be released without this wait, or calls
+     * could wait for each other. The waiting call must be counted elsewhere, because nothing here limits their number.
      *
-     * @param countMax of the calls that wait for this share
-     * @param onEnd short, on any thread; gets false after a minute, if too many wait, or if call or member have ended
+     * @param onEnd short, on any thread; gets false if the call or the member has ended
      */
-    public void await(long sizeBytes, int countMax, Consumer<Boolean> onEnd) {
-        memory.await(new ClientMemory.Waiter(this, sizeBytes, memory.clockNs.getAsLong(), onEnd), countMax);
+    public void await(long sizeBytes, Consumer<Boolean> onEnd) {
+        ClientMemory.Waiter next = new ClientMemory.Waiter(this, sizeBytes, memory.clockNs.getAsLong(), onEnd);
+        waiter = next;
+        memory.await(next);
     }
 
     /**
@@ -114,8 +131,12 @@ public final class Reservation {
         try {
             eventLoop.execute(() -> {
                 if (hasWaitedForClient(ClientMemory.STALL)) {
-                    setWaitingForClient(false);
-                    endCall.run();
+                    boolean isBusy = isExcused.getAsBoolean();
+                    setWaitingForClient(isBusy);
+                    if (!isBusy) {
+                        memory.countStalled();
+                        endCall.run();
+                    }
                 }
             });
         } catch (RejectedExecutionException e) {
@@ -137,6 +158,11 @@ public final class Reservation {
         return bytes.get() == 0 ? 0 : Math.min(wanted, bytes.getAndUpdate(held -> Math.max(0, held - wanted)));
     }
 
+    /** Releases what it holds beyond {@code sizeBytes}. */
+    public void trimTo(long sizeBytes) {
+        release(Math.max(0, sizeBytes() - sizeBytes));
+    }
+
     /** Releases everything. It can be used again. */
     public void release() {
         setWaitingForClient(false);
@@ -146,6 +172,11 @@ public final class Reservation {
     /** The call has ended. Whatever another thread still adds is released at once. */
     public void close() {
         isClosed = true;
+        ClientMemory.Waiter last = waiter;
+        if (last != null) {
+            waiter = null;
+            memory.cancel(last);
+        }
         release();
     }
 

@@ -7,12 +7,13 @@ import java.util.stream.Stream;
  * The table of the memory for clients, in sixty-fourths of the heap. Each share has one more as its reserve.
  *
  * <p>The index of the keys and the shares that yield to it have {@link #FLEXIBLE_UNITS} together, from which
- * watches borrow the second half of their share. The rest is for the log, the connections and the JVM.
+ * watches borrow the second half of their share. {@link #WAITING} has what all these leave unused. The rest is for the
+ * log, the connections and the JVM.
  */
 public enum Share {
-    /** Open gRPC calls that end by themselves, with their headers, beyond the first few of each connection. */
+    /** Running calls that end by themselves, beyond the first of each method and connection. */
     CALLS(5),
-    /** Requests that have arrived in part, and reads that wait for their turn. */
+    /** Requests of more than a kilobyte, from before their arrival until their call is answered. */
     REQUESTS(6),
     /** Commands until they are applied, with what they will add to the index. */
     WRITES(6),
@@ -23,7 +24,9 @@ public enum Share {
     /** Watches, and all calls that stay as long as their clients want. So they cannot yield to the index. */
     WATCHES(16),
     /** The parts of large responses, outside the heap. */
-    PARTS(8);
+    PARTS(8),
+    /** Open calls that end by themselves, and what they have sent before they had room. Nothing waits for it. */
+    WAITING(32);
 
     static final int UNITS_PER_HEAP = 64;
     static final int FLEXIBLE_UNITS = Stream.of(values())
@@ -34,8 +37,13 @@ public enum Share {
     /** With any index, a member can still serve the requests that shrink it. */
     private static final double FRACTION_MIN = 0.125;
 
-    /** Stays below the limit of the log, which does not know the connections and so would refuse any of them. */
+    /** More would not pass the log any sooner, nor fit into the queue to the leader. They wait in {@link #REQUESTS}. */
     private static final long WRITES_BYTES_MAX = 96L << 20;
+
+    /** With its reserve, this keeps the running calls below the length of the member's queues. */
+    private static final long CALLS_BYTES_MAX = 24L << 20;
+
+    private static final long WAITING_BYTES_MIN = 4 << 20;
 
     private static final long RESERVE_BYTES_MIN = 512 << 10;
 
@@ -48,13 +56,30 @@ public enum Share {
     /**
      * Without the reserve.
      *
-     * @param takenBytes the index and {@link #borrowedBytes}
+     * @param takenBytes what the index, {@link #borrowedBytes} and {@link #WAITING} take. For that share, the others
+     *     count in its place
      */
     public long sizeBytes(long heapBytes, long takenBytes) {
         long unitBytes = heapBytes / UNITS_PER_HEAP;
+        if (this == WAITING) {
+            return Math.max(WAITING_BYTES_MIN, Math.min(units * unitBytes, spareBytes(heapBytes, takenBytes)));
+        }
         double fraction = yieldsToIndex() ? 1 - takenBytes / (FLEXIBLE_UNITS * (double) unitBytes) : 1;
         long sizeBytes = (long) (Math.max(FRACTION_MIN, fraction) * units * unitBytes);
-        return this == WRITES ? Math.min(sizeBytes, WRITES_BYTES_MAX) : sizeBytes;
+        return Math.min(sizeBytes, bytesMax());
+    }
+
+    private long bytesMax() {
+        return switch (this) {
+            case WRITES -> WRITES_BYTES_MAX;
+            case CALLS -> CALLS_BYTES_MAX;
+            case REQUESTS, RESPONSES, EVENTS, WATCHES, PARTS, WAITING -> Long.MAX_VALUE;
+        };
+    }
+
+    /** What is left of the flexible part of the heap. */
+    static long spareBytes(long heapBytes, long takenBytes) {
+        return FLEXIBLE_UNITS * (heapBytes / UNITS_PER_HEAP) - takenBytes;
     }
 
     /** What watches of this size take from the shares that yield. */
@@ -62,8 +87,8 @@ public enum Share {
         return Math.max(0, watchBytes - WATCHES.sizeBytes(heapBytes, 0) / 2);
     }
 
-    static long reserveBytes(long heapBytes) {
-        return Math.max(RESERVE_BYTES_MIN, heapBytes / UNITS_PER_HEAP);
+    long reserveBytes(long heapBytes) {
+        return Math.clamp(heapBytes / UNITS_PER_HEAP, RESERVE_BYTES_MIN, bytesMax() / 6);
     }
 
     /** The index of the keys and the leases is full at nearly half of the heap, so that deleting all of them fits. */
@@ -74,17 +99,17 @@ public enum Share {
     /** The shares whose contents can be in Netty's buffers. */
     public static long networkBytesMax(long heapBytes) {
         return Stream.of(REQUESTS, RESPONSES, EVENTS, PARTS)
-                .mapToLong(share -> share.sizeBytes(heapBytes, 0) + reserveBytes(heapBytes))
+                .mapToLong(share -> share.sizeBytes(heapBytes, 0) + share.reserveBytes(heapBytes))
                 .sum();
     }
 
     boolean yieldsToIndex() {
-        return this != WATCHES && this != PARTS;
+        return this != WATCHES && this != PARTS && this != WAITING;
     }
 
     /** A message cannot be split, so a single one may exceed a share that is otherwise nearly unused. */
     boolean holdsMessages() {
-        return this != WATCHES && this != CALLS;
+        return this != WATCHES && this != CALLS && this != WAITING;
     }
 
     /** In metrics and in the log. */

@@ -131,10 +131,8 @@ public final class ClientUsage {
                 .callback(counter -> {
                     counter.call((double) limiter.refusalCount(), CONNECTIONS);
                     counter.call(shortfalls(Share.WATCHES), "watches");
-                    // These two shares refuse a request before a service sees it.
-                    counter.call(
-                            shortfalls(Share.CALLS) + shortfalls(Share.REQUESTS) + overloadCount.getAsLong(),
-                            "requests");
+                    // This share refuses a request before a service sees it.
+                    counter.call(shortfalls(Share.WAITING) + overloadCount.getAsLong(), "requests");
                 })
                 .register(registry);
     }

@@ -126,10 +126,7 @@ final class PartSender {
             end();
         } else {
             isWaiting = true;
-            memory.await(
-                    parts.nextSizeBytes(),
-                    Integer.MAX_VALUE,
-                    isReserved -> onEventLoop(() -> onMemory(isReserved), () -> {}));
+            memory.await(parts.nextSizeBytes(), isReserved -> onEventLoop(() -> onMemory(isReserved), () -> {}));
         }
     }
 

@@ -17,6 +17,7 @@ import static io.grpc.Status.Code.UNKNOWN;
 
 import io.grpc.Status;
 import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2Exception;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -82,6 +83,9 @@ public enum Refusal {
     /** As in etcd, the trailers of every call have a message. Some clients match their whole list. */
     public static final Status SUCCESS = Status.OK.withDescription("");
 
+    /** For a call whose client has left. Only the metrics and the logs show it. */
+    public static final Status ABANDONED = TIMEOUT.status(CANCELLED, "context canceled");
+
     /** For a call before the member accepts any. */
     public static final Status NOT_JOINED = TRY_AGAIN.status(UNAVAILABLE, "this member has not joined its cluster yet");
 
@@ -130,6 +134,16 @@ public enum Refusal {
             return Http2Error.INTERNAL_ERROR;
         }
         return codes.contains(UNAVAILABLE) ? Http2Error.REFUSED_STREAM : Http2Error.ENHANCE_YOUR_CALM;
+    }
+
+    /** The {@link #INVALID_REQUEST} of a stream whose headers break the rules of HTTP/2. */
+    public static Http2Exception malformedHeaders(int streamId) {
+        return Http2Exception.streamError(streamId, Http2Error.PROTOCOL_ERROR, "the headers are malformed");
+    }
+
+    /** The same for a stream that has sent more than its window allows. */
+    public static Http2Exception windowExceeded(int streamId) {
+        return Http2Exception.streamError(streamId, Http2Error.FLOW_CONTROL_ERROR, "the window is exceeded");
     }
 
     /** Whether the same request may be served a little later. */

@@ -4,11 +4,16 @@ import dev.binnacle.etcd.grpc.CallOrigin;
 import dev.binnacle.etcd.grpc.TransportCall;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.Reservation;
+import dev.binnacle.etcd.refusal.Refusal;
+import dev.binnacle.etcd.token.Credentials;
 import dev.binnacle.store.BackendClosedException;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.netty.util.concurrent.EventExecutor;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,10 +25,12 @@ public abstract sealed class ServedCall<R> permits UnaryCall, StreamingCall {
     final EventExecutor eventLoop;
     final MethodMetrics metrics;
     final Authenticator authenticator;
-    final long startNs = System.nanoTime();
+    final long startNs;
+    private volatile boolean isClosed; // written by the event loop
 
     ServedCall(TransportCall<?, R> transport, MethodMetrics metrics, Authenticator authenticator) {
         this.transport = transport;
+        this.startNs = transport.arrivalNs();
         this.eventLoop = transport.origin().eventLoop();
         this.metrics = metrics;
         this.authenticator = authenticator;
@@ -40,6 +47,44 @@ public abstract sealed class ServedCall<R> permits UnaryCall, StreamingCall {
 
     public final boolean isJson() {
         return transport.origin().isJson();
+    }
+
+    /** Whether a response would come too late. */
+    public final boolean isClosed() {
+        return isClosed;
+    }
+
+    /** Whether the caller must be judged before this method serves it. */
+    final boolean needsAdmission() {
+        return authenticator.isRequired(method());
+    }
+
+    /** Passes OK or the refusal to {@code next}, which {@code eventLoop} runs. */
+    final void admit(Credentials caller, Executor eventLoop, Consumer<Status> next) {
+        authenticator.admit(method(), caller, status -> eventLoop.execute(() -> next.accept(status)));
+    }
+
+    final void audit(Credentials caller, @Nullable Object request, boolean isAdmitted, Status status) {
+        if (AuditLog.covers(method())) {
+            authenticator.auditLog().record(transport, caller.login().user(), request, isAdmitted, status);
+        }
+    }
+
+    /** The status that the client of this method gets. */
+    final Status statusOf(Status cause) {
+        return Refusal.forMethod(method().getFullMethodName(), cause);
+    }
+
+    /** Counts the end of the call, on the event loop. Returns false if it has already ended. */
+    final boolean markClosed(Status status) {
+        if (isClosed) {
+            return false;
+        }
+        isClosed = true;
+        long nowNs = System.nanoTime();
+        metrics.recordHandled(status.getCode(), nowNs - startNs);
+        metrics.refusals().record(transport, status, nowNs);
+        return true;
     }
 
     /** Runs {@code task} later on the event loop. Returns false if all connections are closed. */

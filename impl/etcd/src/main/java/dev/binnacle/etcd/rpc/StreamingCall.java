@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StreamingCall<R> extends ServedCall<R> {
 
-    private boolean isClosed;
     private Runnable onClose = () -> {};
     private Consumer<Status> beforeStatus = status -> {};
 
@@ -37,7 +36,8 @@ public final class StreamingCall<R> extends ServedCall<R> {
 
     /** Memory for which the stream is reset with {@code status} if its client stalls. */
     public Reservation reserveIn(ClientMemory memory, Status status) {
-        return memory.newReservation(connection(), eventLoop, () -> reset(status));
+        return memory.newReservation(connection(), eventLoop, () -> reset(status))
+                .excusedWhile(transport::isClientReading);
     }
 
     /** What the caller has shown. Nothing has judged it yet. */
@@ -51,16 +51,7 @@ public final class StreamingCall<R> extends ServedCall<R> {
      */
     public void authenticate(Consumer<Credentials> next) {
         authenticate(credentials(), (caller, error) -> {
-            if (AuditLog.covers(method())) {
-                authenticator
-                        .auditLog()
-                        .record(
-                                transport,
-                                caller.login().user(),
-                                null,
-                                error == null,
-                                error == null ? Status.OK : error);
-            }
+            audit(caller, null, error == null, error == null ? Status.OK : error);
             if (error == null) {
                 next.accept(caller);
             } else {
@@ -74,11 +65,8 @@ public final class StreamingCall<R> extends ServedCall<R> {
      * is one, immediately while authentication is disabled, unless a token suggests that this member is behind.
      */
     public void authenticate(Credentials caller, BiConsumer<Credentials, @Nullable Status> callback) {
-        if (caller.hasToken() || authenticator.isRequired(method())) {
-            authenticator.admit(
-                    method(),
-                    caller,
-                    status -> onEventLoop(() -> callback.accept(caller, status.isOk() ? null : status)));
+        if (caller.hasToken() || needsAdmission()) {
+            admit(caller, this::onEventLoop, status -> callback.accept(caller, status.isOk() ? null : status));
         } else {
             callback.accept(caller, null);
         }
@@ -100,15 +88,11 @@ public final class StreamingCall<R> extends ServedCall<R> {
 
     /** Whether the client can receive more responses. {@link RequestListener#onReady} is called when it can again. */
     public boolean isReady() {
-        return !isClosed && transport.isReady();
-    }
-
-    public boolean isClosed() {
-        return isClosed;
+        return !isClosed() && transport.isReady();
     }
 
     public void send(R response) {
-        if (!isClosed) {
+        if (!isClosed()) {
             transport.sendMessage(response);
             metrics.sent().inc();
         }
@@ -116,7 +100,7 @@ public final class StreamingCall<R> extends ServedCall<R> {
 
     /** See {@link TransportCall#sendEvents}. */
     public void sendEvents(WatchResponse head, List<SharedEvent> events) {
-        if (!isClosed) {
+        if (!isClosed()) {
             transport.sendEvents(head, events);
             metrics.sent().inc();
         }
@@ -130,7 +114,7 @@ public final class StreamingCall<R> extends ServedCall<R> {
 
     /** Requests one more message from the client. */
     public void requestNext() {
-        if (!isClosed) {
+        if (!isClosed()) {
             transport.request(1);
         }
     }
@@ -141,14 +125,13 @@ public final class StreamingCall<R> extends ServedCall<R> {
     }
 
     public void close(Status cause) {
-        Status status = Refusal.forMethod(method().getFullMethodName(), cause);
-        if (!isClosed) {
+        Status status = statusOf(cause);
+        if (!isClosed()) {
             Consumer<Status> task = beforeStatus;
             beforeStatus = _ -> {}; // if the task fails, the stream is closed without it
             task.accept(status);
         }
-        if (markClosed(status.getCode())) {
-            metrics.refusals().record(transport, cause, System.nanoTime());
+        if (end(status)) {
             transport.close(status);
         }
     }
@@ -168,15 +151,13 @@ public final class StreamingCall<R> extends ServedCall<R> {
 
     /** The client has cancelled the call or disconnected. */
     void onCancel() {
-        markClosed(Status.Code.CANCELLED);
+        end(Refusal.ABANDONED);
     }
 
-    private boolean markClosed(Status.Code code) {
-        if (isClosed) {
+    private boolean end(Status status) {
+        if (!markClosed(status)) {
             return false;
         }
-        isClosed = true;
-        metrics.recordHandled(code, System.nanoTime() - startNs);
         onClose.run();
         return true;
     }

@@ -36,15 +36,15 @@ public final class UnaryCall<R> extends ServedCall<R> {
     private final UnreadResponses memory;
 
     private @Nullable Object request; // for the log of slow calls
-    private @Nullable Reservation requestMemory; // owned by the event loop
+
     private boolean isResponseCounted; // set before the result is passed to the event loop
-    private volatile boolean isClosed; // written by the event loop
 
     private @Nullable Credentials credentials; // null until a state has required them
 
     // owned by the event loop
     private @Nullable Runnable handler; // null once the call has ended
     private @Nullable AuthState rulesOfAttempt;
+    private @Nullable Reservation commandMemory; // awaited for the next attempt
     private int attemptCount;
     private boolean isAdmitted;
     private @Nullable Object auditedRequest; // null once it is logged
@@ -68,22 +68,19 @@ public final class UnaryCall<R> extends ServedCall<R> {
     private void attempt(Runnable next) {
         attemptCount++;
         rulesOfAttempt = authenticator.rules();
-        if (!authenticator.isRequired(method())) {
+        if (!needsAdmission()) {
             isAdmitted = true;
             next.run();
             return;
         }
-        authenticator.admit(
-                method(),
-                credentials(),
-                status -> onEventLoop(() -> {
-                    isAdmitted = status.isOk();
-                    if (isAdmitted) {
-                        next.run();
-                    } else {
-                        fail(status);
-                    }
-                }));
+        admit(credentials(), this::onEventLoop, status -> {
+            isAdmitted = status.isOk();
+            if (isAdmitted) {
+                next.run();
+            } else {
+                fail(status);
+            }
+        });
     }
 
     /**
@@ -95,7 +92,7 @@ public final class UnaryCall<R> extends ServedCall<R> {
                 && (refused.error() == StoreError.AUTH_OLD_REVISION || refused.error() == StoreError.USER_EMPTY)
                 && authenticator.rules() != rulesOfAttempt;
         Runnable next = handler;
-        if (!isOvertaken || next == null || isClosed || attemptCount == ATTEMPTS_MAX) {
+        if (!isOvertaken || next == null || isClosed() || attemptCount == ATTEMPTS_MAX) {
             return false;
         }
         attempt(next);
@@ -150,7 +147,7 @@ public final class UnaryCall<R> extends ServedCall<R> {
         try {
             executor.execute(() -> {
                 try {
-                    if (!isClosed) {
+                    if (!isClosed()) {
                         task.run();
                     }
                 } catch (RuntimeException | Error e) {
@@ -170,27 +167,61 @@ public final class UnaryCall<R> extends ServedCall<R> {
     }
 
     public void send(R response) {
-        if (isResponseCounted || memory.tryAdd(((MessageLite) response).getSerializedSize())) {
+        if (isResponseCounted || tryCount(((MessageLite) response).getSerializedSize())) {
             onEventLoop(() -> close(response, Refusal.SUCCESS));
         } else {
             fail(EtcdErrors.RESPONSE_MEMORY_FULL);
         }
     }
 
-    /** For a request that may wait, on the event loop. The memory is reserved until the call ends. */
-    public void holdRequest(ClientMemory share, long sizeBytes) throws InvalidRequestException {
-        if (sizeBytes >= UnreadResponses.COUNTED_BYTES_MIN && !isClosed && requestMemory == null) {
-            requestMemory = share.newReservation(connection());
-            if (!requestMemory.tryAdd(sizeBytes)) {
-                throw new InvalidRequestException(EtcdErrors.TOO_MANY_REQUESTS);
-            }
-        }
+    /** Counts a response that exists already, and so cannot wait. The call must then be answered, even if closed. */
+    public boolean tryCount(long sizeBytes) {
+        boolean isCounted = memory.tryCount(sizeBytes);
+        isResponseCounted = isCounted;
+        return isCounted;
     }
 
-    private void releaseRequest() {
-        request = null;
-        if (requestMemory != null) {
-            requestMemory.close();
+    /**
+     * Reserves the memory of a write and of its response, on the event loop. If it returns null, the call waits, and
+     * its handler runs again when there is room. So the checks before a write are never older than its wait.
+     *
+     * @return what the command holds until it is applied
+     */
+    public @Nullable Reservation reserveForWrite(ClientMemory share, long commandBytes, long responseBytes) {
+        if (!memory.tryReserve(responseBytes)) {
+            releaseCommand(); // no call waits while it holds a later share
+            memory.await(responseBytes, this::repeatAfterWait);
+            return null;
+        }
+        Reservation reserved = commandMemory == null ? share.newReservation(connection()) : commandMemory;
+        if (reserved.tryAdd(Math.max(0, commandBytes - reserved.sizeBytes()))) {
+            commandMemory = null;
+            return reserved;
+        }
+        reserved.release();
+        commandMemory = reserved;
+        reserved.await(commandBytes, this::repeatAfterWait);
+        return null;
+    }
+
+    private void repeatAfterWait(boolean isReserved) {
+        tryPost(() -> {
+            if (!isReserved) {
+                fail(memory.reservation().isAbandoned() ? Refusal.ABANDONED : EtcdErrors.STOPPED);
+            } else if (handler == null || isClosed()) {
+                fail(Refusal.ABANDONED);
+            } else {
+                attemptCount--; // no command was overtaken
+                attempt(handler);
+            }
+        });
+    }
+
+    private void releaseCommand() {
+        Reservation awaited = commandMemory;
+        commandMemory = null;
+        if (awaited != null) {
+            awaited.close();
         }
     }
 
@@ -210,20 +241,15 @@ public final class UnaryCall<R> extends ServedCall<R> {
      * @param send runs once, on the event loop; or with null on any thread, if the call has ended
      */
     public void sendInParts(Object summary, long sizeBytes, Consumer<@Nullable PartChannel> send) {
-        Runnable begin = () ->
-                send.accept(markClosed(summary, sizeBytes, Status.OK) ? newPartChannel(memory.reservation()) : null);
+        Runnable begin =
+                () -> send.accept(end(summary, sizeBytes, Status.OK) ? newPartChannel(memory.reservation()) : null);
         if (!tryPost(begin)) {
             send.accept(null);
         }
     }
 
-    /** Whether a response would come too late. */
-    public boolean isClosed() {
-        return isClosed;
-    }
-
     public void fail(Status cause) {
-        Status status = Refusal.forMethod(method().getFullMethodName(), cause);
+        Status status = statusOf(cause);
         onEventLoop(() -> close(null, status));
     }
 
@@ -254,8 +280,7 @@ public final class UnaryCall<R> extends ServedCall<R> {
         });
         return (response, failure) -> {
             // Counted here, because the store can create responses faster than the event loop writes them.
-            if (response == null || memory.tryAdd(response.result().sizeBytes())) {
-                isResponseCounted = true;
+            if (response == null || tryCount(response.result().sizeBytes())) {
                 onEventLoop.accept(response, failure);
             } else {
                 fail(EtcdErrors.RESPONSE_MEMORY_FULL);
@@ -290,22 +315,18 @@ public final class UnaryCall<R> extends ServedCall<R> {
     }
 
     /** Returns false if the call has already ended. */
-    private boolean markClosed(@Nullable Object response, long responseSizeBytes, Status status) {
+    private boolean end(@Nullable Object response, long responseSizeBytes, Status status) {
         handler = null;
+        releaseCommand();
         if (auditedRequest != null) { // also if the client has left
-            authenticator
-                    .auditLog()
-                    .record(transport, credentials().login().user(), auditedRequest, isAdmitted, status);
+            audit(credentials(), auditedRequest, isAdmitted, status);
             auditedRequest = null;
         }
-        if (isClosed) {
+        if (!markClosed(status)) {
             memory.release();
             return false;
         }
-        isClosed = true;
         long durationNs = System.nanoTime() - startNs;
-        metrics.recordHandled(status.getCode(), durationNs);
-        metrics.refusals().record(transport, status, startNs + durationNs);
         if (durationNs > metrics.slowCalls().durationNsMin()) {
             SlowCallLog.write(
                     transport,
@@ -315,12 +336,12 @@ public final class UnaryCall<R> extends ServedCall<R> {
                     durationNs,
                     metrics.slowCalls().waits().apply(durationNs));
         }
-        releaseRequest();
+        request = null;
         return true;
     }
 
     private void close(@Nullable R response, Status status) {
-        if (!markClosed(response, SlowCallLog.sizeOf(response), status)) {
+        if (!end(response, SlowCallLog.sizeOf(response), status)) {
             return;
         }
         try {
@@ -338,12 +359,11 @@ public final class UnaryCall<R> extends ServedCall<R> {
 
     /** The response has left this member, or the client has cancelled the call or disconnected. */
     void onEnd(boolean isCancelled) {
-        memory.reservation().close();
-        if (isCancelled && !isClosed) {
-            isClosed = true;
-            metrics.recordHandled(Status.Code.CANCELLED, System.nanoTime() - startNs);
-            releaseRequest();
+        if (isCancelled && markClosed(Refusal.ABANDONED)) {
+            request = null;
+            releaseCommand();
         }
+        memory.reservation().close();
     }
 
     /** Handles the result of a command and the revision after it. */

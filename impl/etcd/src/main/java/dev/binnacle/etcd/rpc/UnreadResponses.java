@@ -16,23 +16,32 @@ public final class UnreadResponses {
     /** The conversion to JSON takes about five times the size of a message. */
     private static final int JSON_FACTOR = 5;
 
-    private static final int WAITING_COUNT_MAX = 2_000;
-
+    private final ClientMemory share;
     private final Reservation reservation;
     private final int factor;
 
     /** @param beforeReset runs if the call ends because its client does not read */
     UnreadResponses(ClientMemory memory, TransportCall<?, ?> call, Runnable beforeReset) {
         CallOrigin origin = call.origin();
+        this.share = memory;
         this.factor = origin.isJson() ? JSON_FACTOR : 1;
         this.reservation = memory.newReservation(origin.connection(), origin.eventLoop(), () -> {
-            beforeReset.run();
-            origin.eventLoop().execute(() -> call.reset(Refusal.RESPONSE_NOT_READ.reset())); // after the status
-        });
+                    beforeReset.run();
+                    origin.eventLoop().execute(() -> call.reset(Refusal.RESPONSE_NOT_READ.reset())); // after the status
+                })
+                .excusedWhile(call::isClientReading);
     }
 
-    public boolean tryAdd(long sizeBytes) {
-        return sizeBytes < COUNTED_BYTES_MIN || reservation.tryAdd(factor * sizeBytes);
+    /** Counts a response that exists already, in place of what was reserved for it. */
+    boolean tryCount(long sizeBytes) {
+        long countedBytes = sizeBytes < COUNTED_BYTES_MIN ? 0 : factor * sizeBytes;
+        reservation.trimTo(countedBytes);
+        return reservation.tryAddUsed(Math.max(0, countedBytes - reservation.sizeBytes()));
+    }
+
+    /** Whether a response would probably have to wait. */
+    public boolean expectsWait() {
+        return share.hasWaiters() && reservation.sizeBytes() == 0;
     }
 
     /** What {@link #tryReserve} needs for the result. The positions of stored keys are not converted to JSON. */
@@ -55,7 +64,7 @@ public final class UnreadResponses {
 
     /** Follows a failed {@link #tryReserve}; see {@link Reservation#await}. */
     public void await(long sizeBytes, Consumer<Boolean> onEnd) {
-        reservation.await(factor * sizeBytes, WAITING_COUNT_MAX, onEnd);
+        reservation.await(factor * sizeBytes, onEnd);
     }
 
     public Reservation reservation() {

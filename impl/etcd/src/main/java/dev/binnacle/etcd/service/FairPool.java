@@ -9,7 +9,8 @@ import java.util.concurrent.RejectedExecutionException;
 
 /** Threads that take the tasks of connections in turn. Thread-safe. */
 public final class FairPool {
-    private static final int WAITING_COUNT_MAX = 10_000;
+    /** More than calls can run. The tasks of calls that have ended stay until their turn. */
+    private static final int WAITING_COUNT_MAX = 1 << 15;
 
     private final ExecutorService threads;
     private final Turns<Task> waiting = new Turns<>(); // guarded by this

@@ -57,16 +57,23 @@ public final class ReadExecutor implements AutoCloseable, Executor {
     }
 
     private void run(boolean isSmall, UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
-        ViewReader inParts = limit -> reader.read(view -> limit.apply(view).inParts());
         if (isSmall) {
-            read(EVENT_LOOP_WORK_MAX, call, inParts, next);
+            read(EVENT_LOOP_WORK_MAX, call, reader, next);
         } else {
-            pool.run(call, () -> read(POOL_WORK_MAX, call, inParts, next));
+            pool.run(call, () -> read(POOL_WORK_MAX, call, reader, next));
         }
     }
 
     private void read(long workMax, UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
-        StoreResponse response = readWithin(workMax, call.memory(), reader);
+        long expectedBytes = call.memory().expectsWait() ? expectedBytes(workMax, call, reader) : 0;
+        if (!call.memory().tryReserve(expectedBytes)) {
+            readWithMemory(expectedBytes, workMax, call, reader, next);
+            return;
+        }
+        StoreResponse response = readWithin(
+                workMax,
+                call.memory(),
+                limit -> reader.read(view -> limit.apply(view).inParts()));
         long sizeBytes = call.sizeOf(response.result());
         if (isTooLarge(response) && workMax == EVENT_LOOP_WORK_MAX) {
             pool.run(call, () -> read(POOL_WORK_MAX, call, reader, next));
@@ -75,8 +82,30 @@ public final class ReadExecutor implements AutoCloseable, Executor {
         } else if (call.tryReserve(sizeBytes)) {
             next.accept(response);
         } else {
-            awaitMemory(call.memory(), sizeBytes, () -> readAlone(call, reader, next), call::fail);
+            readWithMemory(sizeBytes, workMax, call, reader, next);
         }
+    }
+
+    /** Reads no value. It is 0 for a response in parts, whose real read takes none either. */
+    private static long expectedBytes(long workMax, UnaryCall<?> call, ViewReader reader) {
+        long[] partSizeBytes = {0};
+        StoreResponse positions = readWithin(
+                workMax,
+                call.memory(),
+                limit -> reader.read(view -> {
+                    partSizeBytes[0] = view.partSizeBytes();
+                    return limit.apply(view).inPositions();
+                }));
+        long sizeBytes = ResponseSizes.valueBytes(positions.result());
+        return sizeBytes <= partSizeBytes[0] ? sizeBytes : 0;
+    }
+
+    private void readWithMemory(
+            long sizeBytes, long workMax, UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
+        Runnable repeat = workMax == Long.MAX_VALUE
+                ? () -> readAlone(call, reader, next)
+                : () -> pool.run(call, () -> read(POOL_WORK_MAX, call, reader, next));
+        awaitMemory(call.memory(), sizeBytes, repeat, call::fail);
     }
 
     private void readAlone(UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
@@ -105,7 +134,7 @@ public final class ReadExecutor implements AutoCloseable, Executor {
             if (isReserved) {
                 repeat.run();
             } else {
-                refuse.accept(pool.isClosed() ? EtcdErrors.STOPPED : EtcdErrors.RESPONSE_MEMORY_FULL);
+                refuse.accept(pool.isClosed() ? EtcdErrors.STOPPED : Refusal.ABANDONED);
             }
         });
     }
@@ -138,7 +167,7 @@ public final class ReadExecutor implements AutoCloseable, Executor {
                 hash.accept(
                         view.metered(new ReadMeter(Long.MAX_VALUE, call.memory().reservation())));
             } catch (ReadMeter.Ended e) {
-                call.fail(Refusal.TIMEOUT.status(Status.Code.CANCELLED, "context canceled"));
+                call.fail(Refusal.ABANDONED);
             }
         });
     }

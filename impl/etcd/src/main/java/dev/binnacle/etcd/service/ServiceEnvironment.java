@@ -2,8 +2,8 @@ package dev.binnacle.etcd.service;
 
 import dev.binnacle.etcd.memory.MemoryAccount;
 import java.security.SecureRandom;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -44,7 +44,7 @@ public record ServiceEnvironment(
                 threadCount,
                 IDLE_SECONDS_MAX,
                 TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(waitingCountMax),
+                new LinkedBlockingQueue<>(waitingCountMax),
                 task -> {
                     Thread thread = new Thread(task, name + "-" + number.incrementAndGet());
                     thread.setDaemon(true);

@@ -19,6 +19,12 @@ import org.jspecify.annotations.Nullable;
  * if the token is valid there. The model {@code permissions.proof} has a theorem about these rules. Thread-safe.
  */
 public final class Credentials {
+    /**
+     * Stands for a certificate without a common name. As in etcd, its holder is a caller without any rights. The log
+     * has no other way to tell it from an anonymous one.
+     */
+    public static final String NAMELESS = "(certificate without a name)";
+
     private final TokenProvider tokens;
     private final @Nullable String token;
     private final String commonName;
@@ -98,7 +104,12 @@ public final class Credentials {
         VerifiedIdentity identity = identityIn(view);
         return Optional.ofNullable(identity.error())
                 .or(() -> view.authState().checkAuthenticated(identity.principal()))
-                .or(() -> requirement.check(identity.principal()));
+                .or(() -> requirement.check(identity.principal()))
+                .map(error -> error == StoreError.USER_NOT_FOUND && isNameless() ? StoreError.USER_EMPTY : error);
+    }
+
+    private boolean isNameless() {
+        return token == null && commonName.equals(NAMELESS);
     }
 
     public Optional<StoreError> checkRead(View view, KeyRange keys) {

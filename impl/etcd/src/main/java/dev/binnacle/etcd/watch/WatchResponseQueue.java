@@ -160,7 +160,7 @@ final class WatchResponseQueue implements WatchSink {
     private void awaitMemory(long sizeBytes) {
         if (sizeBytes > 0 && memory.sizeBytes() == 0 && size.get() == 0 && !awaitsMemory) {
             awaitsMemory = true;
-            stream.onEventLoop(() -> memory.await(sizeBytes, Integer.MAX_VALUE, isReserved -> {
+            stream.onEventLoop(() -> memory.await(sizeBytes, isReserved -> {
                 grantedBytes.set(isReserved ? sizeBytes : 0);
                 awaitsMemory = false;
                 hasRefused.set(true);

@@ -4,6 +4,8 @@ import static dev.binnacle.etcd.connection.EventLoopTurns.TURN_NS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.util.Iterator;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -93,6 +95,19 @@ class EventLoopTurnsTest {
         runRounds(7, 0);
 
         assertThat(seen.toString().replace("|", "")).startsWith("BccccccBBBc");
+    }
+
+    @Test
+    void a_connection_whose_flush_lets_it_send_more_keeps_its_turn() {
+        Executor[] busy = new Executor[1];
+        Iterator<String> unsent = List.of("B", "B", "").iterator();
+        busy[0] = turns.newOutputTurn(() -> add(busy[0], unsent.next(), TURN_NS / 4));
+        add(busy[0], "B", TURN_NS / 4);
+        add(output(), "c", TURN_NS / 8);
+
+        loop.runPendingTasks();
+
+        assertThat(seen).hasToString("BBBc");
     }
 
     @Test

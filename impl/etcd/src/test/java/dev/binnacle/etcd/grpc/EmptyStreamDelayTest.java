@@ -27,7 +27,7 @@ class EmptyStreamDelayTest {
     private final List<Integer> started = new ArrayList<>();
     private final EmbeddedChannel channel = new EmbeddedChannel();
     private final ClientMemory memory =
-            new ClientMemory(Share.CALLS, () -> SHARE_BYTES, 0, channel.eventLoop(), () -> 0);
+            new ClientMemory(Share.CALLS, () -> SHARE_BYTES, 0, () -> 0, channel.eventLoop(), () -> 0);
     private final EmptyStreamDelay delay = new EmptyStreamDelay(channel.eventLoop(), memory, new ClientConnection());
 
     @BeforeEach

@@ -19,6 +19,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -222,7 +223,7 @@ class GrpcCallTest {
             client.send(DATA, END_STREAM, 1, "{\"key\":\"ag==\"}".getBytes(StandardCharsets.UTF_8));
             client.next(DATA);
 
-            assertThat(TestServer.errorOf(() -> rewrite("k"))).contains("until clients have read");
+            assertRewriteWaits("k");
 
             client.send(RST_STREAM, 0, 1, new byte[4]);
             sendRange(client, 3, "none", 0);
@@ -255,9 +256,7 @@ class GrpcCallTest {
             sendRange(client, 1, "large", firstFrameBytes);
             client.next(DATA); // it opens no window for the rest
 
-            assertThat(TestServer.errorOf(() -> rewrite("large")))
-                    .startsWith("RESOURCE_EXHAUSTED")
-                    .contains("until clients have read");
+            assertRewriteWaits("large");
             server.put("small", "is not limited");
 
             client.send(RST_STREAM, 0, 1, new byte[4]);
@@ -270,12 +269,20 @@ class GrpcCallTest {
         }
     }
 
-    /** Unlike a read, a write does not wait for the memory of its response. */
-    private void rewrite(String key) {
-        server.kv()
-                .put(TestServer.putRequest(key, LARGE_VALUE).toBuilder()
-                        .setPrevKv(true)
-                        .build());
+    /** A write waits for the memory of its response before it takes effect. */
+    private void assertRewriteWaits(String key) {
+        var rewrite = TestServer.putRequest(key, "").toBuilder().setPrevKv(true).build();
+        long revision =
+                server.kv().range(TestServer.rangeRequest("none")).getHeader().getRevision();
+
+        assertThat(TestServer.errorOf(() ->
+                        server.kv().withDeadlineAfter(Duration.ofMillis(300)).put(rewrite)))
+                .startsWith("DEADLINE_EXCEEDED");
+        assertThat(server.kv()
+                        .range(TestServer.rangeRequest("none"))
+                        .getHeader()
+                        .getRevision())
+                .isEqualTo(revision);
     }
 
     /** A request for a key of this size, with its prefix. */

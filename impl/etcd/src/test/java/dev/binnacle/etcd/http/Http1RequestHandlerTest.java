@@ -26,6 +26,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class Http1RequestHandlerTest {
     private final List<HttpExchange> exchanges = new ArrayList<>();
     private final EmbeddedChannel connection = new EmbeddedChannel();
+    private final LimitedHttpService service =
+            new LimitedHttpService((request, exchange) -> exchanges.add(exchange), 1000, TestServer.ampleMemory());
     private final InputGate input = InputGate.forHttp1(new EventLoopTurns(connection.eventLoop(), () -> 0));
 
     Http1RequestHandlerTest() {
@@ -36,10 +38,10 @@ class Http1RequestHandlerTest {
                         new HttpRequestDecoder(),
                         new HttpObjectAggregator(1000),
                         new Http1RequestHandler(
-                                new LimitedHttpService(
-                                        (request, exchange) -> exchanges.add(exchange), 1000, TestServer.ampleMemory()),
-                                new HttpClientIdentity(false, Optional.empty(), null),
-                                input));
+                                service,
+                                new HttpClientIdentity(false, false, Optional.empty(), null),
+                                input,
+                                new Http1BodyLimiter(service)));
     }
 
     @BeforeEach

@@ -10,6 +10,7 @@ import io.netty.handler.codec.http2.Http2Flags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +30,11 @@ class PingsTest {
     void connect() {
         channel.freezeTime();
         channel.pipeline().addLast(pings);
+    }
+
+    @AfterEach
+    void close() {
+        channel.finishAndReleaseAll();
     }
 
     private void advanceMs(long durationMs) {

@@ -3,6 +3,7 @@ package dev.binnacle.etcd.http2;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.etcd.connection.SocketQueue;
+import dev.binnacle.etcd.fixture.TestServer;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -27,18 +28,23 @@ import org.junit.jupiter.api.Test;
 class StreamOutputTest {
     private static final int FIRST_WINDOW_BYTES = 65_535;
 
-    private final Http2Server server = Http2Server.create(100, Pings.Rules.NONE);
+    private final EmbeddedChannel channel = new EmbeddedChannel();
+    private final Http2Server server = serverOn(channel);
     private final Http2Connection connection = server.connection();
     private final List<Write> writes = new ArrayList<>();
     private final List<String> contents = new ArrayList<>();
     private final List<Boolean> written = new ArrayList<>();
-    private final EmbeddedChannel channel = new EmbeddedChannel();
     private final Http2RemoteFlowController windows = server.encoder().flowController();
 
     private record Write(int streamId, int sizeBytes) {}
 
     StreamOutputTest() {
         server.start(channel.pipeline(), new Http2FrameAdapter());
+    }
+
+    private static Http2Server serverOn(EmbeddedChannel channel) {
+        return Http2Server.create(
+                100, Pings.Rules.NONE, TestServer.ampleMemory().wideWindows(), channel.eventLoop());
     }
 
     @AfterEach
@@ -204,7 +210,7 @@ class StreamOutputTest {
                 // The socket takes nothing.
             }
         };
-        Http2Server refusing = Http2Server.create(100, Pings.Rules.NONE);
+        Http2Server refusing = serverOn(full);
         refusing.start(full.pipeline(), new Http2FrameAdapter());
         Http2Headers refusal = new DefaultHttp2Headers().status("200").set("reason", "~".repeat(10_000));
 

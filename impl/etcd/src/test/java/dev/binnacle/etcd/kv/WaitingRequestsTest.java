@@ -12,11 +12,12 @@ import dev.binnacle.etcd.fixture.SteppedServer;
 import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.memory.ClientConnection;
 import dev.binnacle.etcd.memory.Share;
+import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.store.mvcc.StoreConfig;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** One connection sends more than the member completes. */
 class WaitingRequestsTest {
@@ -25,35 +26,73 @@ class WaitingRequestsTest {
     private final SteppedServer server =
             new SteppedServer(TestServer.limitsWith(Share.WRITES, SHARE_BYTES), StoreConfig.DEFAULT);
 
-    private SteppedCall<?, ?> call(boolean isWrite, int keyBytes) {
-        String key = "k".repeat(keyBytes);
-        return isWrite
-                ? server.call(KVGrpc.getPutMethod(), TestServer.putRequest(key, ""))
-                : server.call(KVGrpc.getRangeMethod(), TestServer.rangeRequest(key));
+    private SteppedCall<?, ?> put(int keyBytes) {
+        return server.call(KVGrpc.getPutMethod(), TestServer.putRequest("k".repeat(keyBytes), ""));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void it_is_refused_at_its_share_while_another_connection_is_served(boolean isWrite) {
+    private List<SteppedCall<?, ?>> fillShare(int keyBytes) {
         server.requests.isPaused = true;
         server.connection = new ClientConnection();
-        IntStream.range(0, SHARE_BYTES / 2_000).forEach(number -> call(isWrite, 2_000));
+        List<SteppedCall<?, ?>> calls = new ArrayList<>();
+        while (!server.memory.of(Share.WRITES).hasWaiters()) {
+            calls.add(put(keyBytes));
+        }
+        return calls;
+    }
 
-        assertThat(call(isWrite, 2_000).outcome()).isEqualTo(SteppedServer.TOO_MANY_REQUESTS);
+    @Test
+    void its_writes_wait_at_their_share_while_those_of_another_connection_pass() {
+        List<SteppedCall<?, ?>> calls = fillShare(2_000);
         server.connection = null;
-        SteppedCall<?, ?> other = call(isWrite, 2_000);
+
+        SteppedCall<?, ?> other = put(2_000);
+
+        assertThat(other.origin().connection().heldBytes(Share.WRITES)).isPositive();
+        server.resume(server.requests);
+        assertThat(calls).allMatch(call -> call.outcome().equals("OK"));
+        assertThat(server.reservedBytes()).isZero();
+    }
+
+    @Test
+    void the_quota_is_checked_again_after_a_wait() {
+        SteppedCall<?, ?> waiting = fillShare(2_000).getLast();
+
+        server.member.hasRoom = false;
         server.resume(server.requests);
 
-        assertThat(other.outcome()).isEqualTo("OK");
+        assertThat(waiting.outcome()).isEqualTo(SteppedServer.NO_SPACE);
+        assertThat(server.reservedBytes()).isZero();
+    }
+
+    @Test
+    void a_write_whose_client_leaves_during_its_wait_has_no_effect() {
+        List<SteppedCall<?, ?>> calls = fillShare(2_000);
+
+        calls.getLast().cancel();
+        server.resume(server.requests);
+
+        assertThat(server.member.view().revision()).isEqualTo(calls.size());
+        assertThat(server.reservedBytes()).isZero();
+    }
+
+    @Test
+    void a_command_that_the_log_has_refused_is_not_repeated_after_its_client_has_left() {
+        server.member.injectedFailure = RequestFailure.TOO_MANY_REQUESTS;
+        server.call(
+                        LeaseGrpc.getLeaseGrantMethod(),
+                        LeaseGrantRequest.newBuilder().setTTL(10).build())
+                .cancel();
+
+        server.member.injectedFailure = null;
+        server.advanceMs(1_000);
+
+        assertThat(server.member.view().leases()).isEmpty();
         assertThat(server.reservedBytes()).isZero();
     }
 
     @Test
     void a_client_that_fills_the_share_of_writes_still_gets_a_lease() {
-        server.requests.isPaused = true;
-        server.connection = new ClientConnection();
-        IntStream.range(0, SHARE_BYTES / 200).forEach(number -> call(true, 1));
-        assertThat(call(true, 1).outcome()).isEqualTo(SteppedServer.TOO_MANY_REQUESTS);
+        fillShare(1);
 
         var grant = server.call(
                 LeaseGrpc.getLeaseGrantMethod(),
@@ -73,8 +112,10 @@ class WaitingRequestsTest {
                 .forEach(number ->
                         server.call(AuthGrpc.getRoleAddMethod(), large).cancel());
 
-        assertThat(server.call(AuthGrpc.getRoleAddMethod(), large).outcome())
-                .isEqualTo(SteppedServer.TOO_MANY_REQUESTS);
+        server.call(AuthGrpc.getRoleAddMethod(), large).cancel();
+
+        assertThat(server.memory.of(Share.WRITES).usedBytes()).isGreaterThan(SHARE_BYTES * 3 / 4);
+        assertThat(server.memory.of(Share.WAITING).usedBytes()).isGreaterThan(SHARE_BYTES / 4);
         server.resume(server.requests);
         assertThat(server.reservedBytes()).isZero();
     }

@@ -161,13 +161,17 @@ class SnapshotStreamHandlerTest {
     }
 
     @Test
-    void a_client_that_goes_on_reading_keeps_its_memory_while_others_are_refused() {
+    void a_client_that_goes_on_reading_keeps_its_memory_while_others_wait() {
         var slow = snapshotOf(33, 1);
         server.advanceMs(29_000);
         slow.receive(1);
         server.advanceMs(29_000);
 
-        assertThat(snapshotOf(1, 0).outcome()).isEqualTo(SteppedServer.TOO_MANY_REQUESTS);
+        var waiting = snapshotOf(1, Integer.MAX_VALUE);
+        assertThat(waiting.responses()).isEmpty();
         assertThat(slow.outcome()).isEqualTo("open");
+
+        slow.receiveAll();
+        assertThat(waiting.outcome()).isEqualTo("OK");
     }
 }

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClientMemoryTest {
@@ -19,7 +20,7 @@ class ClientMemoryTest {
     private final EmbeddedChannel loop = new EmbeddedChannel();
     private long nowNs;
     private final ClientMemory memory =
-            new ClientMemory(Share.RESPONSES, () -> 8 * MIB, MIB, loop.eventLoop(), () -> nowNs);
+            new ClientMemory(Share.RESPONSES, () -> 8 * MIB, MIB, () -> 3 * MIB, loop.eventLoop(), () -> nowNs);
     private final List<String> events = new ArrayList<>();
 
     private Reservation call(String name, long sizeBytes) {
@@ -78,12 +79,91 @@ class ClientMemoryTest {
         Reservation holder = call("holder", 8 * MIB);
         ClientConnection busy = new ClientConnection();
         IntStream.range(0, 5)
-                .forEach(number -> memory.newReservation(busy).await(4 * MIB, 9, has -> events.add("busy " + has)));
-        call("other", 0).await(4 * MIB, 9, has -> events.add("other " + has));
+                .forEach(number -> memory.newReservation(busy).await(4 * MIB, has -> events.add("busy " + has)));
+        call("other", 0).await(4 * MIB, has -> events.add("other " + has));
 
         holder.release();
 
         assertThat(events).containsExactly("busy true", "other true");
+    }
+
+    @Test
+    void a_small_call_does_not_wait_for_the_large_ones_of_its_connection() {
+        Reservation holder = call("holder", 8 * MIB);
+        ClientConnection busy = new ClientConnection();
+        IntStream.range(0, 5).forEach(_ -> memory.newReservation(busy).await(3 * MIB, _ -> events.add("large")));
+        memory.newReservation(busy).await(MIB / 8, _ -> events.add("small"));
+
+        holder.release();
+
+        assertThat(events).containsExactly("large", "small");
+    }
+
+    @Test
+    void a_connection_leaves_as_much_as_it_holds() {
+        ClientConnection greedy = new ClientConnection();
+        IntStream.range(0, 8).forEach(_ -> memory.newReservation(greedy).await(MIB, _ -> events.add("greedy")));
+
+        call("other", 0).await(4 * MIB, _ -> events.add("other"));
+
+        assertThat(events).containsExactly("greedy", "greedy", "greedy", "greedy", "other");
+    }
+
+    @Test
+    void after_a_second_smaller_calls_leave_the_freed_room_to_a_large_one() {
+        List<Reservation> small =
+                Stream.generate(() -> call("small", MIB)).limit(8).toList();
+        call("large", 0).await(2 * MIB, _ -> events.add("large"));
+        advance(ClientMemory.PATIENCE.plusMillis(1));
+
+        small.get(0).release();
+        assertThat(call("newcomer", 0).tryAdd(MIB)).isFalse();
+        small.get(1).release();
+
+        assertThat(events).containsExactly("large");
+    }
+
+    @Test
+    void a_wait_has_no_end_but_that_of_its_call() {
+        call("holder", 8 * MIB);
+        Reservation waiting = call("waiting", 0);
+        waiting.await(MIB, has -> events.add("waiting " + has));
+        advance(Duration.ofHours(1));
+        assertThat(events).isEmpty();
+
+        waiting.close();
+
+        assertThat(events).containsExactly("waiting false");
+        assertThat(memory.hasWaiters()).isFalse();
+    }
+
+    @Test
+    void memory_that_is_in_use_may_exceed_the_share_by_a_half_if_the_heap_can_spare_it() {
+        call("holder", 8 * MIB);
+
+        assertThat(call("more than is spare", 0).tryAddUsed(4 * MIB)).isFalse();
+        assertThat(call("spare", 0).tryAddUsed(3 * MIB)).isTrue();
+        assertThat(call("more than a half", 0).tryAddUsed(2 * MIB)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "0, true", "100, false", "100, true"})
+    void waiting_calls_take_only_what_the_index_and_the_other_shares_leave(int indexPercent, boolean waitFirst) {
+        long heapBytes = 256L * MIB;
+        long indexBytes = Share.indexBytesMax(heapBytes) * indexPercent / 100;
+        MemoryAccount account = new MemoryAccount(heapBytes, () -> indexBytes, loop.eventLoop(), () -> nowNs);
+        List<Share> shares =
+                List.of(Share.CALLS, Share.REQUESTS, Share.WRITES, Share.RESPONSES, Share.EVENTS, Share.WAITING);
+        long usedBytes = 0;
+
+        for (Share share : waitFirst ? shares.reversed() : shares) {
+            while (account.of(share).newReservation(new ClientConnection()).tryAdd(MIB / 4)) {
+                usedBytes += MIB / 4;
+            }
+        }
+
+        assertThat(indexBytes + usedBytes + Share.WATCHES.sizeBytes(heapBytes, 0) / 2)
+                .isLessThan(heapBytes * 15 / 16);
     }
 
     @ParameterizedTest
@@ -93,11 +173,11 @@ class ClientMemoryTest {
         for (int percent = 0; percent <= 125; percent++) {
             long indexBytes = Share.indexBytesMax(heapBytes) * percent / 100;
             long sharesBytes = Stream.of(Share.values())
-                    .filter(share -> share != Share.PARTS && share != Share.WATCHES)
-                    .mapToLong(share -> share.sizeBytes(heapBytes, indexBytes) + Share.reserveBytes(heapBytes))
+                    .filter(Share::yieldsToIndex)
+                    .mapToLong(share -> share.sizeBytes(heapBytes, indexBytes) + share.reserveBytes(heapBytes))
                     .sum();
 
-            long unborrowedBytes = Share.WATCHES.sizeBytes(heapBytes, 0) / 2 + Share.reserveBytes(heapBytes);
+            long unborrowedBytes = Share.WATCHES.sizeBytes(heapBytes, 0) / 2 + Share.WATCHES.reserveBytes(heapBytes);
             assertThat(indexBytes + sharesBytes + unborrowedBytes).isLessThan(heapBytes * 15 / 16);
         }
     }
@@ -109,9 +189,9 @@ class ClientMemoryTest {
         for (int percent = 0; percent <= 100; percent++) {
             long indexBytes = Share.indexBytesMax(heapBytes) * percent / 100;
             long sharesBytes = Stream.of(Share.values())
-                    .filter(share -> share != Share.PARTS)
+                    .filter(share -> share != Share.PARTS && share != Share.WAITING)
                     .mapToLong(share ->
-                            share.sizeBytes(heapBytes, indexBytes + borrowedBytes) + Share.reserveBytes(heapBytes))
+                            share.sizeBytes(heapBytes, indexBytes + borrowedBytes) + share.reserveBytes(heapBytes))
                     .sum();
 
             assertThat(indexBytes + sharesBytes).isLessThan(heapBytes * 15 / 16);

@@ -39,6 +39,7 @@ class PartSenderTest {
                 Share.PARTS,
                 () -> (long) count * PART_BYTES,
                 0,
+                () -> 0,
                 loop.eventLoop(),
                 () -> TimeUnit.MILLISECONDS.toNanos(nowMs));
     }

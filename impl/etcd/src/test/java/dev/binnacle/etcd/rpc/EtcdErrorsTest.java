@@ -251,7 +251,6 @@ class EtcdErrorsTest {
                         + "|UNAVAILABLE: etcdserver: request timed out, possibly due to connection lost",
                 "TIMEOUT_WAIT_APPLIED"
                         + "|UNAVAILABLE: etcdserver: request timed out, waiting for the applied index took too long",
-                "TOO_MANY_REQUESTS | UNKNOWN: etcdserver: too many requests",
                 "REQUEST_TOO_LARGE | INVALID_ARGUMENT: etcdserver: request is too large",
                 "STOPPED | UNAVAILABLE: etcdserver: server stopped",
                 "BAD_LEADER_TRANSFEREE | FAILED_PRECONDITION: etcdserver: bad leader transferee",
@@ -277,6 +276,15 @@ class EtcdErrorsTest {
         assertThat(errorOf(() -> server.cluster()
                         .memberRemove(MemberRemoveRequest.newBuilder().setID(1).build())))
                 .isEqualTo(error);
+    }
+
+    /** A write would wait. */
+    @Test
+    void a_read_that_finds_the_queues_full_has_etcds_text() {
+        server.member.injectedFailure = RequestFailure.TOO_MANY_REQUESTS;
+
+        assertThat(errorOf(() -> server.kv().range(TestServer.rangeRequest("k"))))
+                .isEqualTo("UNKNOWN: etcdserver: too many requests");
     }
 
     @Test

@@ -2,8 +2,8 @@ package dev.binnacle.etcd.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.etcd.fixture.SteppedPool;
 import dev.binnacle.etcd.fixture.TestServer;
-import dev.binnacle.etcd.memory.Share;
 import dev.binnacle.statemachine.metrics.MetricFactory;
 import dev.binnacle.statemachine.request.RequestFailure;
 import dev.binnacle.statemachine.request.ResponseCallback;
@@ -12,12 +12,19 @@ import dev.binnacle.store.StoreResponse;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.CommandCodec;
 import dev.binnacle.store.command.TxnOp;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class CommandRunnerTest {
     private static final StoreResponse DONE = new StoreResponse(1, new Result.Done());
@@ -25,11 +32,30 @@ class CommandRunnerTest {
 
     private final Queue<ResponseCallback<StoreResponse>> proposals = new ArrayDeque<>();
     private final List<String> outcomes = new ArrayList<>();
+    private final EmbeddedChannel loop = new EmbeddedChannel();
+    private long nowNs;
     private final CommandRunner runner = new CommandRunner(
             (command, callback) -> proposals.add(callback),
             1000,
             new RequestMetrics(new MetricFactory(new PrometheusRegistry())),
-            TestServer.ampleMemory().of(Share.WRITES));
+            new ServiceEnvironment(
+                    loop.eventLoop(),
+                    (_, _, _) -> new SteppedPool(),
+                    () -> nowNs,
+                    new Random(1),
+                    TestServer.ampleMemory()));
+
+    private void advance(Duration duration) {
+        nowNs += duration.toNanos();
+        loop.advanceTimeBy(duration.toNanos(), TimeUnit.NANOSECONDS);
+        loop.runPendingTasks();
+    }
+
+    private void refuseAll() {
+        while (!proposals.isEmpty()) {
+            proposals.remove().fail(RequestFailure.TOO_MANY_REQUESTS);
+        }
+    }
 
     private void run(Command command, int requestBytes) {
         runner.run(command, requestBytes, (response, failure) -> outcomes.add(failure == null ? "ok" : failure.name()));
@@ -78,5 +104,50 @@ class CommandRunnerTest {
         run(encodedIn(1001), 0);
 
         assertThat(outcomes).containsExactly("REQUEST_TOO_LARGE");
+    }
+
+    @Test
+    void commands_that_the_log_refuses_are_proposed_again_as_quickly_as_others_complete() {
+        loop.freezeTime();
+        IntStream.range(0, 11).forEach(_ -> run(SMALL, 0));
+        refuseAll();
+        List<Integer> attemptCounts = new ArrayList<>();
+
+        while (outcomes.size() < 11) {
+            advance(Duration.ofMillis(RefusedCommands.INTERVAL_MS));
+            attemptCounts.add(proposals.size());
+            assertThat(proposals).isNotEmpty().allSatisfy(proposal -> proposal.succeed(DONE));
+            proposals.clear();
+        }
+
+        assertThat(attemptCounts).containsExactly(1, 3, 7);
+        assertThat(outcomes).containsOnly("ok");
+    }
+
+    @Test
+    void a_log_that_stays_full_for_a_minute_refuses_the_client() {
+        loop.freezeTime();
+        run(SMALL, 0);
+        refuseAll();
+        advance(RefusedCommands.WAIT_MAX.minusSeconds(1));
+        refuseAll();
+        assertThat(outcomes).isEmpty();
+
+        advance(Duration.ofSeconds(1));
+
+        assertThat(proposals).isEmpty();
+        assertThat(outcomes).containsExactly("TOO_MANY_REQUESTS");
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "TOO_MANY_REQUESTS")
+    void a_command_that_fails_otherwise_may_have_had_an_effect_and_is_never_repeated(RequestFailure failure) {
+        run(SMALL, 0);
+
+        proposals.remove().fail(failure);
+        advance(Duration.ofSeconds(1));
+
+        assertThat(proposals).isEmpty();
+        assertThat(outcomes).containsExactly(failure.name());
     }
 }

@@ -78,7 +78,7 @@ class WaitingReadsTest {
     }
 
     @Test
-    void a_read_waits_for_a_minute_while_earlier_ones_are_served() {
+    void a_read_waits_for_as_long_as_earlier_ones_are_served() {
         List<SteppedCall<?, ?>> earlier =
                 Stream.<SteppedCall<?, ?>>generate(this::unreadList).limit(10).toList();
         var last = list();
@@ -86,12 +86,12 @@ class WaitingReadsTest {
 
         for (SteppedCall<?, ?> call : earlier) {
             assertThat(last.outcome()).isEqualTo("open");
-            server.advanceMs(6_000);
+            server.advanceMs(9_000);
             call.receiveAll();
         }
 
         assertThat(earlier).allMatch(call -> call.outcome().equals("OK"));
-        assertThat(last.outcome()).contains("no memory for its response");
+        assertThat(last.outcome()).isEqualTo("OK");
     }
 
     @Test
@@ -116,14 +116,6 @@ class WaitingReadsTest {
         server.advanceMs(10);
 
         assertThat(next.outcome()).isEqualTo("OK");
-    }
-
-    @Test
-    void the_number_of_waiting_reads_is_limited() {
-        assertThat(Stream.generate(this::list).limit(2_000))
-                .allMatch(call -> call.outcome().equals("open"));
-
-        assertThat(list().outcome()).contains("no memory for its response");
     }
 
     @Test

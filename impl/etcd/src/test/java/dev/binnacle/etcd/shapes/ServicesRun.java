@@ -24,7 +24,9 @@ import dev.binnacle.store.mvcc.KeySpace;
 import dev.binnacle.store.mvcc.StoreConfig;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
@@ -58,14 +60,19 @@ final class ServicesRun {
 
     private final class Service {
         private final ClientConnection connection = new ClientConnection();
-        private final OpenCalls calls = new OpenCalls(server.memory, connection);
+        private final Map<Boolean, OpenCalls.Group> callsByIsWatch = new HashMap<>();
 
         /** Returns what the connection does when the call ends. */
         Runnable admit(MethodDescriptor<?, ?> method) {
             server.connection = connection;
-            Runnable release = calls.tryOpen("/" + method.getFullMethodName(), UsualCall.SIZE_BYTES);
-            refusedCount += release == null ? 1 : 0;
-            return release == null ? () -> {} : release;
+            OpenCalls.Group calls = callsByIsWatch.computeIfAbsent(
+                    method.equals(WatchGrpc.getWatchMethod()),
+                    _ -> new OpenCalls.Group(server.memory.of(Share.WATCHES), connection));
+            if (calls.tryAdd(UsualCall.SIZE_BYTES)) {
+                return () -> calls.release(UsualCall.SIZE_BYTES);
+            }
+            refusedCount++;
+            return () -> {};
         }
 
         SteppedCall<WatchRequest, WatchResponse> watch(String key, String end, boolean closes) {

@@ -68,6 +68,11 @@ record StoreView(
         return with(new ResponseLimits(limits.sizeBytesMax, limits.partSizeBytes, true));
     }
 
+    @Override
+    public View inPositions() {
+        return with(new ResponseLimits(limits.sizeBytesMax, 0, true));
+    }
+
     private View with(ResponseLimits other) {
         return new StoreView(keys, replicatedLeases, cluster, compactionHashes, appliedIndex, heapBytes, other);
     }

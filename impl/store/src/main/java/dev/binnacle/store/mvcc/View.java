@@ -41,6 +41,9 @@ public interface View {
     /** The same view, but a result of more than {@link #partSizeBytes} has {@link dev.binnacle.store.StoredKeys}. */
     View inParts();
 
+    /** The same view, but every result with keys has {@link dev.binnacle.store.StoredKeys}, which know their sizes. */
+    View inPositions();
+
     /**
      * The same view, with the compacted revisions whose removal has not begun. Only for the applying thread, and only
      * until {@link KeySpace#keptRevision} changes.

@@ -57,9 +57,10 @@ class LayersTest {
 
     /** These read the clock only for metrics and the log. */
     private static final DescribedPredicate<HasName> MEASURING = named(
+            "etcd.grpc.TransportCall",
             "etcd.kv.KvService",
             "etcd.maintenance.(MaintenanceMetrics|MaintenanceService|SnapshotStreamHandler)",
-            "etcd.rpc.(ServedCall|SlowCallLog|StreamingCall|UnaryCall)",
+            "etcd.rpc.(ServedCall|SlowCallLog|UnaryCall)",
             "etcd.service.(CommandRunner|RequestMetrics)",
             "etcd.watch.WatchResponseQueue",
             "statemachine.metrics.MetricFactory");

@@ -27,7 +27,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -106,7 +105,7 @@ class MemorySystemTest {
      * for longer than the default election timeout, and the election would fail the writes for another reason.
      */
     @Test
-    void writes_through_a_follower_succeed_or_are_refused_at_once() throws IOException {
+    void writes_through_a_follower_wait_for_room_at_the_leader() throws IOException {
         try (TestCluster cluster = new TestCluster(directory, 2, "--election-timeout=5000")) {
             cluster.launch(0, new JvmLauncher("-Xmx128m"));
             cluster.launch(1, new JvmLauncher("-Xmx1g"));
@@ -118,7 +117,7 @@ class MemorySystemTest {
                             .build());
             var follower = KVGrpc.newFutureStub(cluster.client(1).channel());
 
-            assertServedOrRefused(100, () -> follower.put(LARGE_PUT), "too many requests");
+            assertServed(100, () -> follower.put(LARGE_PUT));
         }
     }
 
@@ -141,16 +140,14 @@ class MemorySystemTest {
                                     .getResponseRange()
                                     .getKvsCount())
                             .isEqualTo(11));
-            assertServedOrRefused(150, () -> keys.put(LARGE_PUT), "too many requests");
+            assertServed(150, () -> keys.put(LARGE_PUT));
             List<BlockingClientCall<?, ?>> unread = new ArrayList<>();
             for (int i = 0; i < 40; i++) {
                 unread.add(MaintenanceGrpc.newBlockingV2Stub(etcd.channel())
                         .snapshot(SnapshotRequest.getDefaultInstance()));
                 unread.add(KVGrpc.newBlockingV2Stub(etcd.channel()).rangeStream(ALL));
             }
-            assertThat(unread.stream().map(call -> catchThrowable(call::read)).filter(Objects::nonNull))
-                    .isNotEmpty()
-                    .allSatisfy(failure -> assertThat(failure).hasMessageFindingMatch("too many requests|no memory"));
+            assertThat(catchThrowable(unread.getFirst()::read)).isNull();
             etcd.put("small", "writes go on");
 
             unread.forEach(call -> call.cancel("done", null));
@@ -158,12 +155,9 @@ class MemorySystemTest {
         }
     }
 
-    private static void assertServedOrRefused(int callCount, Supplier<Future<?>> start, String refusal) {
+    private static void assertServed(int callCount, Supplier<Future<?>> start) {
         for (Future<?> call : Stream.generate(start).limit(callCount).toList()) {
-            Throwable failure = catchThrowable(call::get);
-            if (failure != null) {
-                assertThat(failure).hasMessageContaining(refusal);
-            }
+            assertThat(catchThrowable(call::get)).isNull();
         }
     }
 

@@ -4,6 +4,7 @@ import static dev.binnacle.system.e2e.clients.Outcome.ERROR;
 import static dev.binnacle.system.e2e.clients.Outcome.GOES_ON;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.binnacle.etcd.api.AuthGrpc;
 import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchResponse;
@@ -23,8 +24,12 @@ final class MemoryCases {
     /** Small enough for a response that is not sent in parts, and too large for the reserve of a share. */
     private static final int VALUE_BYTES = 200_000;
 
+    /** Long enough for each client to send what its windows allow. */
+    private static final long WAITING_MS = 1_000;
+
     private MemoryCases() {}
 
+    /** The real clients wait for room. Only one that opens calls without end is refused. */
     static void tooManyRequests(Trial trial) throws Exception {
         Programs programs = trial.programs();
         var held = programs.hold("app");
@@ -41,24 +46,36 @@ final class MemoryCases {
             }
         }
         trial.expectNoSpinning();
-        programs.call(put).expectError("too many requests");
+        var waiting = programs.call(put);
+        Thread.sleep(WAITING_MS);
+        close(sockets);
+        waiting.expect(GOES_ON);
+
+        PlainClient filler = trial.plainClient(0).withHeader("token", "t".repeat(VALUE_BYTES));
+        for (int i = 0; i < 300; i++) {
+            filler.open(KVGrpc.getPutMethod());
+        }
+        filler.start(Request.put("k", 1)).requireEnd(Refusal.TOO_MANY_REQUESTS, "too many requests");
+        programs.put("k").expect(GOES_ON);
         held.expect(GOES_ON);
     }
 
+    /** Reads and writes of keys would wait. */
     static void responseNotRead(Trial trial) throws Exception {
         Programs programs = trial.programs();
         var held = programs.hold("app");
-        trial.write("unread", VALUE_BYTES / 2);
-        trial.write("large", VALUE_BYTES);
+        trial.administer(
+                AuthGrpc.getUserAddMethod(), "name: '" + "u".repeat(VALUE_BYTES) + "' options { no_password: true }");
+        var list = new Request<>(AuthGrpc.getUserListMethod(), "");
         PlainClient filler = trial.plainClient(0);
         for (int i = 0; i < 400; i++) {
-            filler.start(new Request<>(KVGrpc.getRangeMethod(), "key: 'unread' serializable: true"));
+            filler.start(list);
         }
-        var put = new Request<>(KVGrpc.getPutMethod(), "key: 'large' ignore_value: true prev_kv: true");
         PlainClient probe = trial.plainClient(0);
-        Waits.until("the share is full", () -> probe.start(put).next().isEmpty());
+        Waits.until("the share is full", () -> probe.start(list).next().isEmpty());
+
         trial.expectNoSpinning();
-        programs.call(put).expectError("no memory for its response");
+        programs.call(list).expectError("no memory for its response");
         held.expect(GOES_ON);
     }
 
@@ -116,7 +133,7 @@ final class MemoryCases {
         for (int i = 0; i < 100; i++) {
             unread.add(filler.start(Request.watch("stalled", revision)));
         }
-        Waits.until( // a busy member logs a stream again if it has not ended it by its next check
+        Waits.until(
                 "more streams have stalled than those of the clients",
                 () -> stalledCount(trial) > 2 * trial.links().size());
         unread.forEach(PlainClient.Call::readAll);

@@ -29,6 +29,8 @@ record Request<R>(MethodDescriptor<? extends Message, R> method, String fields) 
             "/maintenance/hash",
             "UserAdd",
             "/auth/user/add",
+            "UserList",
+            "/auth/user/list",
             "RoleDelete",
             "/auth/role/delete");
 
