@@ -12,7 +12,7 @@
 (* - Witness: a disk is lost only after all peers have met its member,     *)
 (*   unless their cluster was restored and another disk has its writes.    *)
 (* - SeenWrites: an order gives up the writes that only members have that  *)
-(*   do not answer, or only a backup that cannot be read.                  *)
+(*   do not answer or never met its member, or only an unreadable backup.  *)
 (* - FreshFlag: --force-new-cluster is an order, unless it has acted       *)
 (*   before and every run since has had it.                                *)
 (* - FewMachines: of two clusters that list one member, and that both have *)
@@ -388,7 +388,7 @@ Force(w, m, a) ==
                                     EXCEPT !.from = d.h, !.founders = of.founders, !.isOrder = ~d.flagged])
   IN Harm([forced EXCEPT !.disk[m].note = IF isDoubted THEN "doubted" ELSE "", !.disk[m].flagged = TRUE,
                          !.disk[m].met = {}, !.disk[m].isOrdered = TRUE, !.mode[m] = "waits"],
-          IsBackupAhead(w, m) \/ ~(UNION {a[n].log : n \in Senders(a, d.h)} \subseteq d.log))
+          IsBackupAhead(w, m) \/ ~(UNION {a[n].log : n \in Senders(a, d.h) \cap Knowing(a, m)} \subseteq d.log))
 
 ActForced(w, m, a) ==
   LET action == ActionOf(w, m, a, "SHARED", "FORCE", ForcedSees)
