@@ -274,8 +274,9 @@ IsCopy(w, m, a) == Senders(a, w.disk[m].h) \ Listing(a, m) # {}
 RescuedSees(w, m, a, observation) ==
   LET all == [a EXCEPT ![m] = [kind |-> "due", h |-> w.disk[m].h, log |-> w.disk[m].log]]
       survivor == all[CHOOSE n \in w.rescue.survivor : TRUE]
-      senders == Senders(a, w.disk[m].h)
-      hasMajority == IsMajority(senders, Voters(w, m)) /\ (~IsCopy(w, m, a) \/ senders \cap w.rescue.listed # {})
+      senders == {n \in Clusters(a) : HaveSameIds(w, a[n].h, w.disk[m].h)}
+      hasMajority == /\ IsMajority(senders, Voters(w, m))
+                     /\ (Senders(a, w.disk[m].h) # {} /\ ~IsCopy(w, m, a)) \/ senders \cap w.rescue.listed # {}
       isAnyMissing == \E n \in w.rescue.listed :
                         all[n].kind # "due" /\ all[n] # [kind |-> "empty", listed |-> w.rescue.listed, intent |-> "AUTO"]
   IN CASE observation = "CAN_FOLLOW" -> hasMajority

@@ -142,10 +142,13 @@ final class Answer {
 
     /**
      * A cluster stores no token. An id that follows from the token proves that it is the same. A restore or a change
-     * of the members may have left no such id, so the token in the flags of the sender decides then.
+     * of the members may have left no such id, so the token in the flags of the sender decides then. A sender that
+     * waits for a rescue names only the id that its flags give it.
      */
     boolean hasOwnToken() {
+        long plannedId = ClusterIds.ofInitialMember(List.of(url.toString()), own.flags.token());
         return sender.plan() == ClusterIds.ofToken(own.flags.token())
+                || (isEmpty() && sender.memberId() == plannedId)
                 || members.stream().anyMatch(this::hasIdOfToken);
     }
 
