@@ -138,6 +138,10 @@ groups:
         for: 5m
         labels: {severity: warning, finding: clients-wait}
         annotations: {summary: 'More than 1 % of the requests at {{ $labels.instance }} take over a second.'}
+      - alert: BinnacleClientIsAhead
+        expr: binnacle_client_foreign_revision == 1
+        labels: {severity: warning, finding: clients-ahead}
+        annotations: {summary: '{{ $labels.address }} has seen revisions that {{ $labels.instance }} will not reach. Restart that client.'}
       - alert: BinnacleTlsFileUnusable
         expr: binnacle_tls_file_fault > 0
         for: 2m

@@ -10,13 +10,16 @@ class TestDeterminismTest {
     /** Only tests with real processes may use the clock of the system. */
     private static final String REAL_PROCESSES = "dev.binnacle.system.e2e..";
 
+    /** These are real servers with timeouts, which the harness has to judge. */
+    private static final String ZOO = "dev.binnacle.harness.zoo..";
+
     private static final JavaClasses TESTS = BuiltClasses.testClasses();
 
     @Test
     void no_test_sleeps() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage(REAL_PROCESSES)
+                .resideOutsideOfPackages(REAL_PROCESSES, ZOO)
                 .and()
                 .haveSimpleNameNotEndingWith("Races") // Fray runs them in virtual time
                 .should()
@@ -28,7 +31,7 @@ class TestDeterminismTest {
     void only_programs_that_measure_read_a_clock() {
         noClasses()
                 .that()
-                .resideOutsideOfPackage(REAL_PROCESSES)
+                .resideOutsideOfPackages(REAL_PROCESSES, ZOO)
                 .and()
                 .haveSimpleNameNotEndingWith("Benchmark")
                 .and()
