@@ -5,16 +5,16 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@link Survey} has learned in its present round, and what it remembers, by the URL that was asked. */
 final class Round {
-    final SortedSet<URI> urls = new TreeSet<>();
-    final SortedSet<URI> callers = new TreeSet<>();
+    final NavigableSet<URI> urls = new TreeSet<>();
+    final NavigableSet<URI> callers = new TreeSet<>();
     final Set<URI> pending = new HashSet<>();
 
     /** A member that {@link Answer#isOnHold} cannot speak for a cluster, so it is among the failures instead. */
