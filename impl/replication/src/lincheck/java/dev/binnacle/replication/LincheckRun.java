@@ -3,6 +3,7 @@ package dev.binnacle.replication;
 import dev.binnacle.replication.consensus.PendingProposals;
 import dev.binnacle.replication.runtime.AgentQueue;
 import dev.binnacle.replication.runtime.WakeupSignal;
+import dev.binnacle.statemachine.request.RequestFailure;
 import org.jetbrains.lincheck.datastructures.ModelCheckingOptions;
 import org.jetbrains.lincheck.datastructures.Operation;
 
@@ -71,12 +72,12 @@ public final class LincheckRun {
 
         @Operation
         public boolean take(int sequence) {
-            return pendingProposals.remove(Math.floorMod(sequence, INITIAL_COUNT)) != null;
+            return pendingProposals.fail(Math.floorMod(sequence, INITIAL_COUNT), RequestFailure.TIMEOUT);
         }
 
         @Operation
         public boolean registerAndTake() {
-            return pendingProposals.remove(register()) != null;
+            return pendingProposals.fail(register(), RequestFailure.TIMEOUT);
         }
     }
 }

@@ -73,7 +73,7 @@ final class Copies {
         List<Matching> found = new ArrayList<>();
         extend(new LinkedHashSet<>(), isStack ? insertions.reversed() : insertions, found);
         found.sort(Comparator.comparingLong(Matching::unreceivedCount));
-        return found;
+        return List.copyOf(found);
     }
 
     private void extend(Set<Integer> sources, List<Integer> candidates, List<Matching> found) {

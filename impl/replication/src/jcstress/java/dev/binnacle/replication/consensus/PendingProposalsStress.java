@@ -1,5 +1,6 @@
 package dev.binnacle.replication.consensus;
 
+import dev.binnacle.statemachine.request.RequestFailure;
 import org.openjdk.jcstress.annotations.Actor;
 import org.openjdk.jcstress.annotations.Expect;
 import org.openjdk.jcstress.annotations.JCStressTest;
@@ -7,7 +8,7 @@ import org.openjdk.jcstress.annotations.Outcome;
 import org.openjdk.jcstress.annotations.State;
 import org.openjdk.jcstress.infra.results.ZZ_Result;
 
-/** A proposal that is applied and expires at the same time is completed exactly once. */
+/** A proposal that two threads end at the same time is completed exactly once. */
 @JCStressTest
 @Outcome(
         id = {"true, false", "false, true"},
@@ -22,12 +23,12 @@ public class PendingProposalsStress {
     private final long sequence = PENDING_PROPOSALS.register((response, failure) -> {}, 0);
 
     @Actor
-    public void applied(ZZ_Result result) {
-        result.r1 = PENDING_PROPOSALS.remove(sequence) != null;
+    public void stopped(ZZ_Result result) {
+        result.r1 = PENDING_PROPOSALS.fail(sequence, RequestFailure.STOPPED);
     }
 
     @Actor
     public void expired(ZZ_Result result) {
-        result.r2 = PENDING_PROPOSALS.remove(sequence) != null;
+        result.r2 = PENDING_PROPOSALS.fail(sequence, RequestFailure.TIMEOUT);
     }
 }

@@ -120,11 +120,14 @@ public final class PendingProposals<R> {
         }
     }
 
-    public void fail(long sequence, RequestFailure failure) {
+    /** Returns whether the proposal was still pending. */
+    public boolean fail(long sequence, RequestFailure failure) {
         PendingProposal proposal = find(sequence);
         if (proposal != null && remove(proposal)) {
             proposal.callback.fail(failure);
+            return true;
         }
+        return false;
     }
 
     /** The failure of a proposal that has timed out. */
