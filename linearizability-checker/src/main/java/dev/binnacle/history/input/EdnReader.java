@@ -341,7 +341,7 @@ public final class EdnReader {
         if (current == END || ENDS_TOKEN[current]) {
             throw new IOException("unexpected " + (current == END ? "end" : "'" + (char) current + "'"));
         }
-        long packed = (1 << Byte.SIZE) | current;
+        long packed = (1L << Byte.SIZE) | current;
         int end = position;
         int last = Math.min(limit, position + Long.BYTES - 1);
         while (end < last && !ENDS_TOKEN[buffer[end] & 0xFF]) {
