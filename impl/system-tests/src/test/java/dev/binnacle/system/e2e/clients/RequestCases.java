@@ -76,11 +76,14 @@ final class RequestCases {
     static void internalError(Trial trial) throws Exception {
         Programs programs = trial.programs();
         var held = programs.hold("app");
-        trial.write("large", 1_000_000);
+        for (int i = 0; i < 3; i++) { // a snapshot that fits into the client's window would end although it is unread
+            trial.write("large-" + i, 1_000_000);
+        }
         PlainClient filler = trial.plainClient(0);
         var hash = new Request<>(MaintenanceGrpc.getHashMethod(), "");
         Waits.until("unread snapshots hold all copies of the database", () -> {
-            filler.start(new Request<>(MaintenanceGrpc.getSnapshotMethod(), "")).next();
+            PlainClient reader = trial.plainClient(0); // one connection would wait for memory before that
+            reader.start(new Request<>(MaintenanceGrpc.getSnapshotMethod(), "")).next();
             return filler.start(hash).next().isEmpty();
         });
         filler.start(new Request<>(MaintenanceGrpc.getSnapshotMethod(), "")).requireEnd(Refusal.INTERNAL_ERROR, "");
