@@ -31,7 +31,11 @@ final class Findings {
     private static final int DELIVERED_MIN = 10;
 
     /** @param calls those that show it, the wrong one last */
-    private record Finding(Supplier<String> explanation, List<Integer> calls) {}
+    private record Finding(Supplier<String> explanation, List<Integer> calls) {
+        Report.Symptom asSymptom(Anomaly anomaly) {
+            return new Report.Symptom(word(anomaly), calls.getFirst(), calls.getLast());
+        }
+    }
 
     private final long startNs = System.nanoTime();
     private final Run run;
@@ -125,10 +129,12 @@ final class Findings {
     Report report() {
         List<String> sentences = new ArrayList<>();
         List<Finding> violations = new ArrayList<>();
+        List<Report.Symptom> symptoms = new ArrayList<>();
         found.forEach((anomaly, findings) -> {
             if (promise.forbids(anomaly)) {
                 sentences.addAll(describe(anomaly, findings));
                 violations.add(findings.values().iterator().next());
+                findings.values().forEach(each -> symptoms.add(each.asSymptom(anomaly)));
             }
         });
         Optional<String> doubt =
@@ -149,11 +155,12 @@ final class Findings {
                         HistoryTimeline.of(history),
                         sentences,
                         Report.Core.of(
-                                violations.isEmpty()
-                                        ? List.of()
-                                        : violations.getFirst().calls().stream()
-                                                .distinct()
-                                                .toList()),
+                                        violations.isEmpty()
+                                                ? List.of()
+                                                : violations.getFirst().calls().stream()
+                                                        .distinct()
+                                                        .toList())
+                                .withSymptoms(symptoms),
                         Report.Witness.none())
                 .withJudgedCount(delivered.size())
                 .withNotJudged(notJudged)

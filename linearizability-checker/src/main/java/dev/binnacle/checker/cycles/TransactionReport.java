@@ -10,6 +10,7 @@ import dev.binnacle.history.Outcome;
 import dev.binnacle.history.Shape;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,8 +92,18 @@ final class TransactionReport {
                 new Report.ReportHeader(history.source().name(), model, verdict, checkNs, guarantee),
                 HistoryTimeline.of(history),
                 sentences,
-                Report.Core.of(core),
+                Report.Core.of(core).withSymptoms(symptoms()),
                 hasOrder ? new Report.Witness(positions, List.of()) : Report.Witness.none());
+    }
+
+    /** An anomaly shows when the last of its transactions has run. */
+    private List<Report.Symptom> symptoms() {
+        return byName.values().stream()
+                .flatMap(List::stream)
+                .filter(each -> each.violates(required) && !each.transactions().isEmpty())
+                .map(each -> new Report.Symptom(
+                        each.name(), Collections.min(each.transactions()), Collections.max(each.transactions())))
+                .toList();
     }
 
     private String pass() {

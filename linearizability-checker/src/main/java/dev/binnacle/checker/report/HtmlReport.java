@@ -63,6 +63,7 @@ public final class HtmlReport {
         out.write(",\"operations\":" + timeline.size() + ",\"unit\":" + JsonStrings.quote(axis.unitName()));
         // As text, because the nanoseconds since 1970 exceed the exact integers of JavaScript.
         out.write(",\"start\":\"" + axis.start() + "\",\"faults\":" + faults(axis));
+        out.write(",\"wallClock\":" + JsonStrings.quote(axis.wallClock()));
         out.write(",\"lanes\":" + JsonStrings.quoteAll(lanes.names()) + ",\"sentences\":"
                 + JsonStrings.quoteAll(report.sentences()));
         out.write(",\"core\":" + core.operations() + ",\"failing\":" + core.failing() + ",\"blamed\":" + core.blamed()

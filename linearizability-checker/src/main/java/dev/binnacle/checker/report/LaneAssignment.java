@@ -1,22 +1,30 @@
 package dev.binnacle.checker.report;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 
 /**
  * Assigns operations to the lanes of the page, one lane for each client. If there are too many clients (Jepsen starts a
  * new one after each lost response), they share lanes: a lane is free when the last operation in it has returned.
+ * The names {@code a#2} and {@code a#3} are later sessions of the client {@code a}, and go on in its lane.
  */
 final class LaneAssignment {
     private static final int UNSHARED_LANES_MAX = 200;
 
     /** A name says more than a number, such as the node that the client calls. The page hides lanes that are empty. */
     private static final int NAMED_LANES_MAX = 10_000;
+
+    private static final Pattern SESSION = Pattern.compile("#\\d+$");
 
     private final int[] lanes;
     private final List<String> names;
@@ -32,9 +40,40 @@ final class LaneAssignment {
             clients.add(timeline.client(operation));
         }
         boolean hasNames = timeline.size() > 0 && !clientName(timeline, 0).equals("client " + timeline.client(0));
-        return clients.size() <= (hasNames ? NAMED_LANES_MAX : UNSHARED_LANES_MAX)
-                ? onePerClient(timeline, new ArrayList<>(clients))
-                : shared(timeline);
+        return (hasNames ? joinedSessions(timeline) : Optional.<LaneAssignment>empty())
+                .orElseGet(() -> clients.size() <= (hasNames ? NAMED_LANES_MAX : UNSHARED_LANES_MAX)
+                        ? onePerClient(timeline, new ArrayList<>(clients))
+                        : shared(timeline));
+    }
+
+    /** Empty if no client has a second session, or if two answered operations would overlap in a lane. */
+    private static Optional<LaneAssignment> joinedSessions(Timeline timeline) {
+        Map<Integer, String> owners = new HashMap<>(); // by session
+        for (int operation = 0; operation < timeline.size(); operation++) {
+            if (!owners.containsKey(timeline.client(operation))) {
+                owners.put(
+                        timeline.client(operation),
+                        SESSION.matcher(clientName(timeline, operation)).replaceFirst(""));
+            }
+        }
+        List<String> names = owners.values().stream().distinct().sorted().toList();
+        if (names.size() == owners.size() || names.size() > NAMED_LANES_MAX) {
+            return Optional.empty();
+        }
+        int[] lanes = new int[timeline.size()];
+        long[] busyUntilNs = new long[names.size()];
+        Arrays.fill(busyUntilNs, Long.MIN_VALUE);
+        for (int operation = 0; operation < lanes.length; operation++) {
+            int lane = Collections.binarySearch(names, Objects.requireNonNull(owners.get(timeline.client(operation))));
+            lanes[operation] = lane;
+            if (timeline.returnNs(operation) != Long.MAX_VALUE) {
+                if (timeline.callNs(operation) < busyUntilNs[lane]) {
+                    return Optional.empty();
+                }
+                busyUntilNs[lane] = timeline.returnNs(operation);
+            }
+        }
+        return Optional.of(new LaneAssignment(lanes, names));
     }
 
     private static LaneAssignment onePerClient(Timeline timeline, List<Integer> clients) {

@@ -22,6 +22,14 @@ final class PageAxis {
                 : List.of();
     }
 
+    /** The date and time at which the clock of the operations was 0, as the history states it; empty if it does not. */
+    String wallClock() {
+        return timeline instanceof HistoryTimeline recorded
+                        && recorded.history().source().notes().facts().get("start") instanceof String start
+                ? start
+                : "";
+    }
+
     /** The position of the first call or fault. */
     long start() {
         long start = timeline.size() == 0 ? 0 : position(0, false);

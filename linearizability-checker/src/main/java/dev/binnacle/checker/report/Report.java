@@ -191,6 +191,17 @@ public record Report(
     }
 
     /**
+     * One thing that is wrong, between the two operations that tell when it has gone wrong.
+     *
+     * @param kind such as {@link #LOST} or {@code G-single}
+     * @param contradicted the latest operation that the symptom contradicts, such as the write that is lost
+     * @param revealing the first operation that shows the symptom
+     */
+    public record Symptom(String kind, int contradicted, int revealing) {
+        public static final String LOST = "lost";
+    }
+
+    /**
      * The smallest set of operations found that no order explains.
      *
      * @param operations the numbers of the operations; empty if there is no violation
@@ -198,8 +209,33 @@ public record Report(
      * @param attempts the longest legal orders of the operations
      * @param base the state before them
      * @param blamed the operation without which the history would be correct, or -1
+     * @param symptoms all that the check has found, also outside these operations
      */
-    public record Core(List<Integer> operations, int failing, List<Attempt> attempts, String base, int blamed) {
+    public record Core(
+            List<Integer> operations,
+            int failing,
+            List<Attempt> attempts,
+            String base,
+            int blamed,
+            List<Symptom> symptoms) {
+        /** A core whose only symptom is its failing operation. */
+        public Core(List<Integer> operations, int failing, List<Attempt> attempts, String base, int blamed) {
+            this(operations, failing, attempts, base, blamed, symptomsOf(operations, failing));
+        }
+
+        private static List<Symptom> symptomsOf(List<Integer> operations, int failing) {
+            int contradicted = operations.stream()
+                    .filter(operation -> operation != failing)
+                    .max(Integer::compare)
+                    .orElse(failing);
+            return failing < 0 ? List.of() : List.of(new Symptom("impossible result", contradicted, failing));
+        }
+
+        /** Returns this core with these symptoms, unless there are none. */
+        public Core withSymptoms(List<Symptom> all) {
+            return all.isEmpty() ? this : new Core(operations, failing, attempts, base, blamed, List.copyOf(all));
+        }
+
         public Core(List<Integer> operations, int failing, List<Attempt> attempts, String base) {
             this(operations, failing, attempts, base, -1);
         }

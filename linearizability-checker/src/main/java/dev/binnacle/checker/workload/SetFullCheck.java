@@ -2,6 +2,7 @@ package dev.binnacle.checker.workload;
 
 import dev.binnacle.checker.Verdict;
 import dev.binnacle.checker.model.Values;
+import dev.binnacle.checker.report.Report.Symptom;
 import dev.binnacle.history.History;
 import dev.binnacle.history.Nil;
 import dev.binnacle.history.Outcome;
@@ -14,8 +15,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Elements are added and all are read, again and again. An element is lost if the last read misses it although it was
@@ -33,7 +37,7 @@ final class SetFullCheck {
         Map<Object, Integer> adds = new HashMap<>(); // by element: the first that may have happened
         Map<Object, Integer> knownAt = new LinkedHashMap<>(); // since when an element is known
         int lastRead = -1;
-        int reads = 0;
+        List<Integer> reads = new ArrayList<>(); // those that have succeeded
         for (int operation : operations) {
             Shape shape = history.shape(operation);
             boolean isAdd = !shape.function().equals("read");
@@ -43,11 +47,13 @@ final class SetFullCheck {
             if (!isAdd
                     && shape.result() instanceof List<?> list
                     && list.size() > elements(shape).size()) {
-                return Optional.of(duplicates(history, operation, list));
+                return Optional.of(duplicates(history, operation, list, adds));
             }
             if (shape.outcome() == Outcome.OK) {
                 lastRead = isAdd ? lastRead : operation;
-                reads += isAdd ? 0 : 1;
+                if (!isAdd) {
+                    reads.add(operation);
+                }
                 for (Object element : isAdd ? Set.of(Values.canonical(shape.argument())) : elements(shape)) {
                     knownAt.merge(element, positions[History.eventOf(operation, true)], Math::min);
                 }
@@ -75,7 +81,7 @@ final class SetFullCheck {
                 + " are; check history.edn or test.jepsen of the same run");
     }
 
-    private static WorkloadResult duplicates(History history, int read, List<?> elements) {
+    private static WorkloadResult duplicates(History history, int read, List<?> elements, Map<Object, Integer> adds) {
         Set<Object> seen = new HashSet<>();
         List<Object> repeated = elements.stream()
                 .map(Values::canonical)
@@ -83,9 +89,12 @@ final class SetFullCheck {
                 .distinct()
                 .toList();
         return WorkloadResult.violation(
-                List.of("A read by " + Workload.subject(history, read) + " shows elements more than once, "
-                        + repeated.size() + " in all: " + some(repeated) + "."),
-                List.of(read));
+                        List.of("A read by " + Workload.subject(history, read) + " shows elements more than once, "
+                                + repeated.size() + " in all: " + some(repeated) + "."),
+                        List.of(read))
+                .withSymptoms(repeated.stream()
+                        .map(element -> new Symptom("duplicated", adds.getOrDefault(element, read), read))
+                        .toList());
     }
 
     private static Set<Object> elements(Shape read) {
@@ -101,7 +110,7 @@ final class SetFullCheck {
             Map<Object, Integer> adds,
             Map<Object, Integer> knownAt,
             int lastRead,
-            int reads) {
+            List<Integer> reads) {
         Set<Object> last = elements(history.shape(lastRead));
         List<Object> lost = new ArrayList<>();
         List<Object> unexpected = new ArrayList<>();
@@ -126,7 +135,7 @@ final class SetFullCheck {
                                     ? ""
                                     : " It lacks " + SkippedInput.count(later, "element")
                                             + " whose addition was not known by then."),
-                    reads);
+                    reads.size());
         }
         List<String> sentences = new ArrayList<>();
         if (!lost.isEmpty()) {
@@ -135,8 +144,9 @@ final class SetFullCheck {
                     + ", misses elements that were known before its call, " + lost.size() + " in all: " + some(lost)
                     + ".");
         }
-        List<Integer> shown = new ArrayList<>(operations.subList(0, Math.min(SHOWN_MAX, operations.size())));
-        shown.sort(null);
+        operations.sort(null); // the newest are closest to the cause
+        List<Integer> shown =
+                new ArrayList<>(operations.subList(Math.max(0, operations.size() - SHOWN_MAX), operations.size()));
         shown.forEach(add -> sentences.add("  lost: " + CausalOrder.describe(history, add)));
         if (!lost.isEmpty()) {
             shown.add(lastRead);
@@ -150,7 +160,33 @@ final class SetFullCheck {
                 shown.add(firstRead);
             }
         }
-        return WorkloadResult.violation(sentences, shown);
+        List<Symptom> symptoms = losses(history, positions, operations, reads, lastRead);
+        for (Object element : unexpected) {
+            int read = History.operationOf(history.event(Objects.requireNonNull(knownAt.get(element))));
+            symptoms.add(new Symptom("invented", read, read));
+        }
+        return WorkloadResult.violation(sentences, shown).withSymptoms(symptoms);
+    }
+
+    /** A loss lies between the last call that has known the element, and the next read. */
+    private static List<Symptom> losses(
+            History history, int[] positions, List<Integer> lostAdds, List<Integer> reads, int missingRead) {
+        Map<Object, Integer> lastKnowing = new LinkedHashMap<>();
+        lostAdds.forEach(
+                add -> lastKnowing.put(Values.canonical(history.shape(add).argument()), add));
+        NavigableMap<Integer, Integer> readsByPosition = new TreeMap<>();
+        for (int read : reads) {
+            if (read < missingRead) {
+                readsByPosition.put(positions[History.eventOf(read, false)], read);
+                elements(history.shape(read)).forEach(element -> lastKnowing.replace(element, read));
+            }
+        }
+        List<Symptom> symptoms = new ArrayList<>();
+        for (int knowing : lastKnowing.values()) {
+            Map.Entry<Integer, Integer> next = readsByPosition.higherEntry(positions[History.eventOf(knowing, true)]);
+            symptoms.add(new Symptom(Symptom.LOST, knowing, next == null ? missingRead : next.getValue()));
+        }
+        return symptoms;
     }
 
     private static String some(List<Object> elements) {

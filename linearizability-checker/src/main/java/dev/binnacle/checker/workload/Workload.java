@@ -71,7 +71,7 @@ public final class Workload {
                                 "as its workload requires"),
                         HistoryTimeline.of(history),
                         result.sentences(),
-                        Report.Core.of(result.operations()),
+                        Report.Core.of(result.operations()).withSymptoms(result.symptoms()),
                         Report.Witness.none())
                 .withJudgedCount(result.judgedCount())
                 .withNotJudged(notJudged(name, history, finalReads));
@@ -182,7 +182,8 @@ public final class Workload {
                         result.get().verdict(),
                         Stream.concat(title, result.get().sentences().stream()).toList(),
                         result.get().operations(),
-                        0);
+                        0,
+                        result.get().symptoms());
                 if (ofKey.verdict() == Verdict.VIOLATION) {
                     return ofKey;
                 }

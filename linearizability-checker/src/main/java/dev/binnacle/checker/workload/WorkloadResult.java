@@ -1,6 +1,7 @@
 package dev.binnacle.checker.workload;
 
 import dev.binnacle.checker.Verdict;
+import dev.binnacle.checker.report.Report;
 import java.util.List;
 
 /**
@@ -9,11 +10,25 @@ import java.util.List;
  * @param sentences the explanation; lines that start with two blanks are a list
  * @param operations those that contradict each other, the one that is most likely wrong last
  * @param judgedCount for a pass, the number of reads that could have been wrong
+ * @param symptoms empty if the operations are the only one
  */
-record WorkloadResult(Verdict verdict, List<String> sentences, List<Integer> operations, long judgedCount) {
+record WorkloadResult(
+        Verdict verdict,
+        List<String> sentences,
+        List<Integer> operations,
+        long judgedCount,
+        List<Report.Symptom> symptoms) {
     WorkloadResult {
         sentences = List.copyOf(sentences);
         operations = List.copyOf(operations);
+    }
+
+    WorkloadResult(Verdict verdict, List<String> sentences, List<Integer> operations, long judgedCount) {
+        this(verdict, sentences, operations, judgedCount, List.of());
+    }
+
+    WorkloadResult withSymptoms(List<Report.Symptom> all) {
+        return new WorkloadResult(verdict, sentences, operations, judgedCount, all);
     }
 
     static WorkloadResult valid(String sentence, long judgedCount) {
