@@ -47,6 +47,21 @@
       <version>4.4.0</version>
       <scope>test</scope>
     </dependency>
+
+    <!-- NatsTest -->
+    <dependency>
+      <groupId>io.nats</groupId>
+      <artifactId>jnats</artifactId>
+      <version>2.27.0</version>
+      <scope>test</scope>
+      <exclusions>
+        <!-- It is only for logins with keys. -->
+        <exclusion>
+          <groupId>org.bouncycastle</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
   </dependencies>
 
   <build>
@@ -60,6 +75,10 @@
         <version>3.7.0</version>
         <configuration>
           <failIfNoTests>true</failIfNoTests>
+          <!-- It needs nats-server. Run it with -Dtest=NatsTest. -->
+          <excludes>
+            <exclude>NatsTest</exclude>
+          </excludes>
           <!-- The servers run in this JVM, and for less than a minute. -->
           <argLine>-Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Dhazelcast.logging.type=slf4j</argLine>
         </configuration>

@@ -24,31 +24,37 @@ final class CallerSearch {
     private final Supplier<Map<Long, String>> membersByInode;
     private Look look = new Look(System.nanoTime(), Map.of(), Set.of());
     private Map<Long, String> members = Map.of();
+    private long membersReadNs = System.nanoTime();
 
     CallerSearch(Supplier<Map<Long, String>> membersByInode) {
         this.membersByInode = membersByInode;
     }
 
     Optional<String> memberOf(Socket accepted) throws IOException {
-        return find(List.of(accepted.getPort(), accepted.getLocalPort()), System.nanoTime());
-    }
-
-    /** The looks get threads of their own, because they would hold up the other virtual threads. */
-    private synchronized Optional<String> find(List<Integer> ports, long acceptedNs) throws IOException {
+        List<Integer> ports = List.of(accepted.getPort(), accepted.getLocalPort());
         for (int count = 0; count < LOOKS_MAX; count++) {
-            if (count > 0 || look.beginNs() - acceptedNs < 0) {
-                look = Task.call("the search for a caller", CallerSearch::look).await(Task.LIMIT);
-            }
-            Long inode = look.inodes().get(ports);
+            Look recent = lookSince(System.nanoTime());
+            Long inode = recent.inodes().get(ports);
             if (inode != null) {
-                return inode == 0 || look.ownInodes().contains(inode) ? Optional.empty() : ownerOf(inode);
+                return inode == 0 || recent.ownInodes().contains(inode)
+                        ? Optional.empty()
+                        : ownerOf(inode, System.nanoTime());
             }
         }
         return Optional.empty();
     }
 
-    private Optional<String> ownerOf(long inode) throws IOException {
-        if (!members.containsKey(inode)) {
+    /** The looks get threads of their own, because they would hold up the other virtual threads. */
+    private synchronized Look lookSince(long askedNs) throws IOException {
+        if (look.beginNs() - askedNs < 0) {
+            look = Task.call("the search for a caller", CallerSearch::look).await(Task.LIMIT);
+        }
+        return look;
+    }
+
+    private synchronized Optional<String> ownerOf(long inode, long askedNs) throws IOException {
+        if (!members.containsKey(inode) && membersReadNs - askedNs < 0) {
+            membersReadNs = System.nanoTime();
             members = Task.call("the search for a caller", membersByInode::get).await(Task.LIMIT);
         }
         return Optional.ofNullable(members.get(inode));

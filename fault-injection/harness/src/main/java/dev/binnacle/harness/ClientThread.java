@@ -249,7 +249,7 @@ final class ClientThread<C> {
         if (lateCallsLeft > 0 && all.isRecording()) {
             lateCallsLeft--;
             history.addCall(
-                    new HistoryFile.OpenCall(all.newName(node()), node(), function, fields, false, clock.nowNs()),
+                    new HistoryFile.OpenCall(turns.nameNewSession(), node(), function, fields, false, clock.nowNs()),
                     HistoryFile.Ending.INFO,
                     0,
                     "");
@@ -261,7 +261,7 @@ final class ClientThread<C> {
                     + "'; a client records one call after the other");
         }
         if (name.isEmpty()) {
-            name = all.newName(node());
+            name = turns.nameNewSession();
         }
         openCall = new HistoryFile.OpenCall(name, node(), function, fields, turns.isFinal(), clock.nowNs());
         openAccess = access;

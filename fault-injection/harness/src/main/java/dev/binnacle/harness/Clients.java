@@ -41,7 +41,6 @@ final class Clients<C> implements AutoCloseable {
     private final Ledger ledger;
     private final SplittableRandom seeds;
     private final AtomicLong transactionCount = new AtomicLong();
-    private final AtomicLong nameCount = new AtomicLong();
     private final AtomicReference<@Nullable Error> abortion = new AtomicReference<>();
     private final List<Turns<C>> clients = new CopyOnWriteArrayList<>();
     private final Map<Turns<C>, ClientThread<C>> threads = new LinkedHashMap<>(); // guarded by this
@@ -180,10 +179,6 @@ final class Clients<C> implements AutoCloseable {
                 startThread(turns);
             }
         }
-    }
-
-    String newName(Node node) {
-        return node + "/" + nameCount.incrementAndGet();
     }
 
     long countTransaction() {

@@ -3,6 +3,7 @@ package dev.binnacle.harness;
 import dev.binnacle.harness.cluster.ProcessSuspension;
 import dev.binnacle.harness.cluster.Suspension;
 import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.host.ClockFile;
 import dev.binnacle.harness.host.StartedProcesses;
 import dev.binnacle.harness.network.ClientFilters;
 import dev.binnacle.harness.network.ClientNetwork;
@@ -13,7 +14,6 @@ import dev.binnacle.harness.network.SocketTable;
 import dev.binnacle.local.ManagedProcess;
 import java.io.IOException;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -47,7 +47,7 @@ final class CommandCluster extends LoopbackCluster {
     private final Set<Integer> assignedPorts = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Isolation isolation;
     private volatile @Nullable ClientFilters clientFilters;
-    private volatile Path directory = Path.of("");
+    private volatile boolean hasFaultsOfClocks;
     private volatile boolean isClosed;
     private String whyNotIsolated = "";
 
@@ -60,7 +60,7 @@ final class CommandCluster extends LoopbackCluster {
     @Override
     void prepare(Plan<?> plan, Workspace workspace) throws IOException {
         super.prepare(plan, workspace);
-        directory = workspace.directory();
+        hasFaultsOfClocks = plan.faults.stream().anyMatch(fault -> fault.kind() == Fault.Kind.CLOCK);
         boolean filtersClients = plan.faults.stream().anyMatch(Fault::affectsClients)
                 && Plan.lack(Capability.DELAYS).isEmpty()
                 && ClientFilters.unavailableReason().isEmpty();
@@ -112,16 +112,26 @@ final class CommandCluster extends LoopbackCluster {
 
     private void launch(Node node, List<String> words) throws IOException {
         Isolation isolated = isolation;
-        List<String> line = new ArrayList<>(StartedProcesses.notingPrefix(directory));
+        List<String> line = new ArrayList<>(StartedProcesses.notingPrefix(directory()));
         line.addAll(words);
         if (isolated != null) {
             connectPorts(isolated.loopback());
             line.addAll(0, isolated.loopback().namespaces().commandPrefix(node.name()));
         }
-        ManagedProcess process = ManagedProcess.startGroup(line, StartedProcesses.environment(directory), log(node));
-        started.put(node.name(), new Started(process, new ProcessSuspension(process)));
+        Map<String, String> environment = new HashMap<>(StartedProcesses.environment(directory()));
+        if (hasFaultsOfClocks) {
+            environment.putAll(new ClockFile(directory(), node.name()).environment());
+        }
+        ManagedProcess process = ManagedProcess.startGroup(line, environment, log(node));
+        forget(started.put(node.name(), new Started(process, new ProcessSuspension(process))));
         if (isolated != null) {
             isolated.loopback().watch(node.name(), process.pid());
+        }
+    }
+
+    private void forget(@Nullable Started ended) throws IOException {
+        if (ended != null && hasFaultsOfClocks) {
+            ClockFile.removeLeftoversOf(ended.process().pid());
         }
     }
 
@@ -146,9 +156,10 @@ final class CommandCluster extends LoopbackCluster {
 
     /** Only a server that may end by itself removes its shared memory and its sockets. */
     @Override
-    void discard(Node node) {
+    void discard(Node node) throws IOException {
         if (started.containsKey(node.name())) {
             terminate(node.name());
+            forget(started(node.name()));
         }
     }
 

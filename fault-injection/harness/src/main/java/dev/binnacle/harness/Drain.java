@@ -1,10 +1,12 @@
 package dev.binnacle.harness;
 
 import dev.binnacle.checker.broker.Brokers;
+import dev.binnacle.harness.nemesis.RunClock;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
@@ -29,6 +31,7 @@ final class Drain {
     }
 
     private final Duration recoveryTimeout;
+    private final AtomicLong waitedNsMax = new AtomicLong();
 
     Drain(Duration recoveryTimeout) {
         this.recoveryTimeout = recoveryTimeout;
@@ -49,6 +52,13 @@ final class Drain {
         return recoveryTimeout.dividedBy(SHARE_MAX);
     }
 
+    /** For a verdict of lost messages, which may only be late. */
+    String explainWait() {
+        return "The drain has waited " + RunClock.seconds(waitedNsMax.get())
+                + " after its last message. If the broker may deliver later, as after a timeout for redelivery, set"
+                + " quietTime to that time; the drain itself waits a sixth to a half of recoveryTimeout.";
+    }
+
     /** @param wait for how long the node must have had nothing, by what is known now */
     void run(Recorder op, Callable<Yield> poll, Supplier<Duration> wait) throws Exception {
         long emptySinceNs = System.nanoTime();
@@ -58,6 +68,7 @@ final class Drain {
             if (yielded != Yield.NOTHING) {
                 emptySinceNs = System.nanoTime();
             } else if (pollNs - emptySinceNs >= wait.get().toNanos()) {
+                waitedNsMax.accumulateAndGet(pollNs - emptySinceNs, Math::max);
                 op.write(Brokers.DRAINED, "empty for " + (pollNs - emptySinceNs) / 1_000_000 + " ms", _ -> {});
                 return;
             }

@@ -7,10 +7,15 @@ import dev.binnacle.checker.report.Report;
 import dev.binnacle.history.History;
 import dev.binnacle.history.HistoryReader;
 import dev.binnacle.history.MalformedHistoryException;
+import java.io.FileWriter;
 import java.io.IOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +30,10 @@ final class Evidence {
     private final Plan<?> plan;
     private final List<String> problems = new ArrayList<>();
     private final List<String> notJudged = new ArrayList<>();
-    private List<String> faults = List.of("Faults: 0");
+    private final List<String> notes = new ArrayList<>();
+    private final List<String> faultLines = new ArrayList<>();
+    private FaultTable faults = new FaultTable(() -> new Activity.Counts(0, 0));
+    private OffsetDateTime start = OffsetDateTime.now(ZoneId.systemDefault());
     private Path folder;
     private @Nullable HistoryFile history;
     private @Nullable Throwable cause;
@@ -70,7 +78,11 @@ final class Evidence {
     }
 
     private Path pagePath() {
-        return folder.resolve("page.html");
+        return folder.resolve(RunPage.NAME);
+    }
+
+    private Path faultFilePath() {
+        return folder.resolve("faults.txt");
     }
 
     /** Adds a reason why the run cannot pass. */
@@ -95,8 +107,22 @@ final class Evidence {
         }
     }
 
-    void setFaults(List<String> lines) {
-        faults = lines;
+    /** Adds a sentence that changes no verdict. */
+    void addNote(String sentence) {
+        notes.add(sentence);
+    }
+
+    void addToFaultFile(String line) {
+        faultLines.add(line);
+    }
+
+    void setFaults(FaultTable table) {
+        faults = table;
+    }
+
+    /** @param wallClock when the clock of the run was at 0 */
+    void setStart(OffsetDateTime wallClock) {
+        start = wallClock;
     }
 
     /** @throws AssertionError unless the run has passed */
@@ -105,11 +131,12 @@ final class Evidence {
             problems.clear();
             addProblem("the test was interrupted");
         }
+        writeFaultFile();
         HistoryFile recorded = history;
         Optional<Report> report = Optional.empty();
         if (recorded != null && !Thread.currentThread().isInterrupted() && !(recorded.isEmpty() && hasProblems())) {
             problems.addAll(recorded.shortfalls());
-            report = check();
+            report = check(recorded.failures());
         }
         String text = describe(report);
         if (report.isEmpty() || !report.get().isValid()) {
@@ -118,12 +145,30 @@ final class Evidence {
         return new Result(text, plan.seed, historyPath(), pagePath());
     }
 
+    /** Unlike a channel, this stream also works after an interrupt. */
+    private void writeFaultFile() {
+        if (!faultLines.isEmpty()) {
+            try (Writer out = new FileWriter(faultFilePath().toFile(), StandardCharsets.UTF_8)) {
+                out.write(FaultFile.textOf(faultLines, plan.seed));
+            } catch (IOException e) {
+                addProblem("the faults cannot be saved: " + e, e);
+            }
+        }
+    }
+
     /** Checks the history, and writes the page. Empty if that fails. */
-    private Optional<Report> check() {
+    private Optional<Report> check(Failures failures) {
         try {
-            Report checked = checkFile().withNotJudged(notJudged);
+            HistoryFile.conclude(historyPath(), plan, start, problems);
+            History read = HistoryReader.read(historyPath());
+            Report checked = check(read).withNotJudged(notJudged);
             Report report = checked.verdict() != Verdict.VIOLATION && hasProblems() ? undecided(checked) : checked;
-            report.writePage(pagePath());
+            Anomalies anomalies = new Anomalies(report, read);
+            if (plan.workload != null && anomalies.hasLosses()) {
+                addNote(plan.driver().explainWait());
+            }
+            writePage(report, read, anomalies, failures);
+            notes.addAll(anomalies.sentences(faults));
             return Optional.of(report);
         } catch (IOException | MalformedHistoryException | IllegalArgumentException e) {
             addProblem("the history cannot be checked: " + e.getMessage(), e);
@@ -131,9 +176,19 @@ final class Evidence {
         }
     }
 
-    private Report checkFile() throws IOException, MalformedHistoryException {
-        HistoryFile.conclude(historyPath(), plan, problems);
-        History read = HistoryReader.read(historyPath());
+    private void writePage(Report report, History read, Anomalies anomalies, Failures failures) throws IOException {
+        List<String> sentences = new ArrayList<>(report.sentences());
+        sentences.addAll(notes);
+        problems.forEach(problem -> sentences.add("Also: " + problem));
+        RunPage page = new RunPage(folder, report, plan.seed, start);
+        page.addExplanation(anomalies.sentences(faults), sentences);
+        page.addTimeline(read, faults, anomalies, failures);
+        page.addFaultFile(faultLines.isEmpty() ? "" : FaultFile.textOf(faultLines, plan.seed));
+        page.addLogs(plan.nodes.names());
+        page.write();
+    }
+
+    private Report check(History read) {
         CheckOptions options =
                 CheckOptions.defaults().withTimeLimit(plan.checkTimeout).withConsistency(plan.consistency);
         return plan.specification == null
@@ -159,13 +214,17 @@ final class Evidence {
     private String describe(Optional<Report> report) {
         List<String> lines = new ArrayList<>();
         lines.add(report.map(Report::text).orElse("UNDECIDED"));
+        notes.forEach(note -> lines.add("    " + note));
         problems.forEach(problem -> lines.add("    " + (report.isPresent() ? "Also: " : "") + problem));
         if (history != null) {
             lines.addAll(history.summary());
-            lines.addAll(faults);
+            lines.addAll(faults.lines());
             lines.add("History: " + historyPath());
         }
         report.ifPresent(written -> lines.add("Page: " + pagePath()));
+        if (!faultLines.isEmpty()) {
+            lines.add("Faults to replay: " + faultFilePath());
+        }
         lines.add("Seed: " + plan.seed);
         return String.join("\n", lines);
     }

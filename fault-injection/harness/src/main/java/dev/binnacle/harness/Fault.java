@@ -1,18 +1,24 @@
 package dev.binnacle.harness;
 
 import dev.binnacle.harness.cluster.Verification;
+import dev.binnacle.harness.injection.ClockFault;
 import dev.binnacle.harness.injection.DiskFaults;
 import dev.binnacle.harness.injection.InjectableFault;
 import dev.binnacle.harness.injection.LinkFault;
 import dev.binnacle.harness.injection.MemberFault;
 import dev.binnacle.harness.injection.ProcessFaults;
 import dev.binnacle.harness.injection.TargetSelector;
+import dev.binnacle.harness.nemesis.ScheduledFault;
+import dev.binnacle.harness.network.Link;
 import dev.binnacle.harness.network.LinkImpairment;
 import dev.binnacle.harness.network.Partitions;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -22,16 +28,31 @@ import org.jspecify.annotations.Nullable;
  * <p>A target is {@code one}, {@code minority}, {@code majority}, {@code all}, {@code leader}, {@code follower}, a name
  * such as {@code n2}, or a list such as {@code leader,follower}. The words {@code leader} and {@code follower} need
  * {@link FaultTest#leader}. With {@code one} or {@code minority}, the fault comes until it has met a leader and a
- * follower, or each node if no leader is known.
+ * follower, or each node if no leader is known. For {@code leader} and {@code follower}, it waits until exactly one
+ * node leads. A fault of clients chooses among the nodes that get their calls, and one with a time prefers the leader.
+ * If a fault leaves only a minority, a reaction to another fault suffices.
  */
 public final class Fault {
+    private static final int PERCENT = 100;
+    private static final int SPEED_MAX = 1_000_000;
+
     /** What a fault needs from the nodes and the machine. */
     enum Kind {
         STOP,
         PAUSE,
+        /** Cuts the targets off, in one direction or in both. */
         PARTITION,
+        /** Cuts some links, and no node off. */
+        PARTIAL_PARTITION,
+        /** Lets all data pass between the nodes, but late. */
         DELAY,
         POWER_CUT,
+        /** Kills the targets, and destroys some of their data. */
+        DAMAGE,
+        /** Lets writes fail or hang. */
+        BLOCKED_DISK,
+        SLOW_DISK,
+        CLOCK,
         CLIENT_CUT,
         /** Delays, resets or loses what passes between clients and nodes. */
         CLIENT_TRAFFIC,
@@ -40,7 +61,12 @@ public final class Fault {
         ACTION;
 
         boolean endsNodes() {
-            return this == STOP || this == POWER_CUT;
+            return this == STOP || this == POWER_CUT || this == DAMAGE;
+        }
+
+        /** Whether each node must have a file system of its own. */
+        boolean needsDisks() {
+            return this == POWER_CUT || this == BLOCKED_DISK || this == SLOW_DISK;
         }
 
         /** Whether the targets are lost to the other nodes. */
@@ -99,27 +125,97 @@ public final class Fault {
 
     /** Cuts the links between the targets and the other nodes. The clients still reach all nodes. */
     public static Fault partition(String target) {
-        return create(
-                Kind.PARTITION,
-                "partition",
-                target,
-                chosen -> new LinkFault<>(
-                        "partition",
-                        new LinkImpairment.Cut(),
-                        context -> Partitions.allLinksBetween(context.cluster().members(), chosen.select(context))));
+        return ofLinks(Kind.PARTITION, "partition", target, new LinkImpairment.Cut(), Partitions::allLinksBetween);
+    }
+
+    /**
+     * A partition in one direction: the other nodes hear the targets, but the targets do not hear them. Under packet
+     * filters, TCP soon stalls in both directions, because its acknowledgements are missing.
+     */
+    public static Fault blockInbound(String target) {
+        return ofLinks(Kind.PARTITION, "block-inbound", target, new LinkImpairment.Cut(), Partitions::inboundLinksOf);
+    }
+
+    /** A partition in one direction: the targets hear the other nodes, but are not heard. */
+    public static Fault blockOutbound(String target) {
+        return ofLinks(Kind.PARTITION, "block-outbound", target, new LinkImpairment.Cut(), Partitions::outboundLinksOf);
+    }
+
+    /** Splits the other nodes into two halves, both of which still reach the target. The target is one node. */
+    public static Fault bridge(String target) {
+        if (!target.strip().matches("one|leader|follower|n\\d+")) {
+            throw new IllegalArgumentException(
+                    "a bridge is one node, so its target is one, leader, follower or a name, not " + target);
+        }
+        return ofLinks(Kind.PARTIAL_PARTITION, "bridge", target, new LinkImpairment.Cut(), (members, chosen) -> {
+            List<String> fromTheBridge = new ArrayList<>(members);
+            Collections.rotate(fromTheBridge, -members.indexOf(chosen.getFirst()));
+            return Partitions.bridge(fromTheBridge);
+        });
+    }
+
+    /** Lets each node hear only its neighbours in the order of the names: a majority, but each another one. */
+    public static Fault ring() {
+        return ofLinks(
+                Kind.PARTIAL_PARTITION,
+                "ring",
+                "all",
+                new LinkImpairment.Cut(),
+                (members, _) -> Partitions.ring(members));
     }
 
     /** Delays what the targets send to other nodes, and what they receive from them. */
     public static Fault delay(String target, Duration delay) {
         int delayMs = Math.toIntExact(Plan.positive("a delay", delay).toMillis());
+        return ofSlowLinks("delay " + delayMs + "ms", target, new LinkImpairment.Delay(delayMs, 0));
+    }
+
+    /**
+     * Drops so many percent of the packets between the targets and other nodes. A relay has no packets, so it holds the
+     * data back until TCP would have repeated it.
+     */
+    public static Fault dropPackets(String target, int percent) {
+        return ofSlowLinks("drop-packets " + percent + "%", target, loss(percent));
+    }
+
+    /** Limits the bandwidth of each direction of each link between a target and another node. */
+    public static Fault throttle(String target, int bytesPerSecond) {
+        return ofSlowLinks("throttle " + bytesPerSecond + "B/s", target, bandwidth(bytesPerSecond));
+    }
+
+    private static LinkImpairment loss(int percent) {
+        if (percent < 1 || percent >= PERCENT) {
+            throw new IllegalArgumentException("a fault drops 1 to 99 percent of the packets, not " + percent);
+        }
+        return new LinkImpairment.Loss(percent / (double) PERCENT);
+    }
+
+    private static LinkImpairment bandwidth(int bytesPerSecond) {
+        if (bytesPerSecond < 1) {
+            throw new IllegalArgumentException("a bandwidth is at least one byte a second, not " + bytesPerSecond);
+        }
+        return new LinkImpairment.Bandwidth(bytesPerSecond);
+    }
+
+    private static Fault ofSlowLinks(String name, String target, LinkImpairment impairment) {
+        return ofLinks(Kind.DELAY, name, target, impairment, Partitions::allLinksOf);
+    }
+
+    /** @param links gets all nodes and the targets */
+    private static Fault ofLinks(
+            Kind kind,
+            String name,
+            String target,
+            LinkImpairment impairment,
+            BiFunction<List<String>, List<String>, List<Link>> links) {
         return create(
-                Kind.DELAY,
-                "delay " + delayMs + "ms",
+                kind,
+                name,
                 target,
                 chosen -> new LinkFault<>(
-                        "delay",
-                        new LinkImpairment.Delay(delayMs, 0),
-                        context -> Partitions.allLinksOf(context.cluster().members(), chosen.select(context))));
+                        name,
+                        impairment,
+                        context -> links.apply(context.cluster().members(), chosen.select(context))));
     }
 
     /** Holds back all that passes between the targets and their clients, and delivers it when the fault ends. */
@@ -132,6 +228,17 @@ public final class Fault {
         int delayMs = Math.toIntExact(Plan.positive("a delay", delay).toMillis());
         return ofClients(
                 Kind.CLIENT_TRAFFIC, "delay-clients " + delayMs + "ms", target, new LinkImpairment.Delay(delayMs, 0));
+    }
+
+    /** Like {@link #dropPackets}, between the targets and their clients. */
+    public static Fault dropClientPackets(String target, int percent) {
+        return ofClients(Kind.CLIENT_TRAFFIC, "drop-client-packets " + percent + "%", target, loss(percent));
+    }
+
+    /** Limits the bandwidth that the clients of each target share. */
+    public static Fault throttleClients(String target, int bytesPerSecond) {
+        return ofClients(
+                Kind.CLIENT_TRAFFIC, "throttle-clients " + bytesPerSecond + "B/s", target, bandwidth(bytesPerSecond));
     }
 
     /** Resets each connection of a client to the targets as soon as either side sends something. */
@@ -151,9 +258,75 @@ public final class Fault {
         return create(kind, name, target, chosen -> new ClientFault(name, chosen, impairment));
     }
 
-    /** Like {@link #kill}, and loses what was not synced in {@link Node#directory}. It needs root on Linux. */
+    /**
+     * Like {@link #kill}, and loses what was not synced in {@link Node#directory}, so a stop in the JVM may throw. It
+     * needs root on Linux.
+     */
     public static Fault powerCut(String target) {
         return create(Kind.POWER_CUT, "power-cut", target, DiskFaults::powerCut);
+    }
+
+    /**
+     * Like {@link #kill}, and empties {@link Node#directory}. A fault that destroys data must not hit the next node
+     * before the last one has caught up, so it needs {@link FaultTest#ready}, unless it has a time or names its targets.
+     */
+    public static Fault wipe(String target) {
+        return create(Kind.DAMAGE, "wipe", target, Damage::wipe);
+    }
+
+    /**
+     * Like {@link #wipe}, but flips one bit of one file. If the node then ends before it is ready and has not changed
+     * that file, it gets the intact file and another start.
+     *
+     * @param files a glob for the paths within {@link Node#directory}, such as {@code **.log}
+     */
+    public static Fault flipBit(String target, String files) {
+        Damage.Glob glob = new Damage.Glob(files);
+        return create(Kind.DAMAGE, "flip-bit " + files, target, chosen -> Damage.flipBit(chosen, glob));
+    }
+
+    /** Like {@link #flipBit}, but cuts the file off within its data. */
+    public static Fault truncate(String target, String files) {
+        Damage.Glob glob = new Damage.Glob(files);
+        return create(Kind.DAMAGE, "truncate " + files, target, chosen -> Damage.truncate(chosen, glob));
+    }
+
+    /** Leaves no free space in {@link Node#directory}, and restarts a node that has ended. It needs root on Linux. */
+    public static Fault fillDisk(String target) {
+        return create(Kind.BLOCKED_DISK, "fill-disk", target, DiskFaults::fillCompletely);
+    }
+
+    /** Like {@link #fillDisk}, but lets each write hang. */
+    public static Fault freezeDisk(String target) {
+        return create(Kind.BLOCKED_DISK, "freeze-disk", target, DiskFaults::freeze);
+    }
+
+    /** Like {@link #freezeDisk}, for 150 of every 200 milliseconds. */
+    public static Fault slowDisk(String target) {
+        return create(Kind.SLOW_DISK, "slow-disk", target, DiskFaults::slow);
+    }
+
+    /**
+     * Sets the wall clock of commands forward, or back if the shift is negative. It needs libfaketime, which misses
+     * programs that ask the kernel directly, as those in Go do.
+     */
+    public static Fault shiftClock(String target, Duration shift) {
+        Plan.positive("the shift of a clock", shift.abs());
+        String name = "shift-clock " + (shift.isNegative() ? "" : "+") + ScheduledFault.format(shift.toNanos());
+        return ofClocks(name, target, new ClockFault.Change(shift.toNanos(), 1));
+    }
+
+    /** Like {@link #shiftClock}, but the clock runs at another speed, such as 0.5 or 2, in steps of a second. */
+    public static Fault driftClock(String target, double speed) {
+        if (!(speed >= 0 && speed <= SPEED_MAX) || speed == 1) {
+            throw new IllegalArgumentException(
+                    "the speed of a drifting clock is from 0 to " + SPEED_MAX + " and not 1, so it cannot be " + speed);
+        }
+        return ofClocks("drift-clock x" + speed, target, new ClockFault.Change(0, speed));
+    }
+
+    private static Fault ofClocks(String name, String target, ClockFault.Change change) {
+        return create(Kind.CLOCK, name, target, chosen -> ClockFault.of(name, change, chosen, NodeCluster::directory));
     }
 
     /** A fault of your own, which begins and ends on each target. Let {@code begin} throw if it has no effect. */
@@ -217,6 +390,12 @@ public final class Fault {
         return new Fault(kind, name, target, injectable, newTiming);
     }
 
+    /** @param other has the same name */
+    boolean hasCodeOf(Fault other) {
+        return kind == other.kind
+                && (!(kind == Kind.OWN || kind == Kind.ACTION) || injectable.equals(other.injectable));
+    }
+
     boolean expectsReaction() {
         return timing.expectsReaction();
     }
@@ -234,11 +413,21 @@ public final class Fault {
     }
 
     boolean affectsLinks() {
-        return kind == Kind.PARTITION || kind == Kind.DELAY;
+        return kind == Kind.PARTITION || kind == Kind.PARTIAL_PARTITION || kind == Kind.DELAY;
     }
 
     boolean affectsClients() {
         return kind == Kind.CLIENT_CUT || kind == Kind.CLIENT_TRAFFIC;
+    }
+
+    /** Whether it does something to its targets themselves, which they may not bear from two faults at once. */
+    boolean affectsNodes() {
+        return !affectsLinks() && !affectsClients();
+    }
+
+    /** Beside any other fault, the loss of one copy can rightly cost data. */
+    boolean mayOverlap() {
+        return timing.start() == null && kind != Kind.ACTION && kind != Kind.DAMAGE;
     }
 
     boolean needsLeader() {

@@ -28,7 +28,9 @@ public final class FaultTest<C> {
     private static final int CLIENTS_MAX = 1_000;
 
     /**
-     * What a client does in one turn: usually one call, which it makes through the recorder.
+     * What a client does in one turn: usually one call, which it makes through the recorder. An {@link Error}, such as
+     * a failed assertion, fails the test. After a restart, a write to a register that nobody has read since is briefly
+     * left out, because it would hide a loss.
      *
      * @param <C> the client of the system
      */
@@ -69,14 +71,18 @@ public final class FaultTest<C> {
      * Sets what a client of each node does at the end, when all faults are over and the other clients have stopped. It
      * is repeated until it returns normally, and the run is undecided if it never does at some node. At a node that
      * serves no reads, let it return without a call, or catch the refusal. What it leaves unread, or all
-     * without it, is read with the reads of the operations.
+     * without it, is read with the reads of the operations; keys that stay unread are listed as not judged. With a
+     * model of your own, that happens only without a final read, and only with calls that have no argument.
      */
     public FaultTest<C> finalRead(Operation<C> read) {
         plan.finalRead = read;
         return this;
     }
 
-    /** Sets the wait before the final reads, for a system that needs time to converge. */
+    /**
+     * Sets the wait before the final reads, for a system that needs time to converge. The default is none, or a second
+     * for {@code set-full} and {@code eventual-counter} without a {@link #finalRead}.
+     */
     public FaultTest<C> quietTime(Duration time) {
         plan.quietTime = time;
         return this;
@@ -94,6 +100,24 @@ public final class FaultTest<C> {
         return this;
     }
 
+    /**
+     * Lets faults without a time also come in pairs that overlap at random, after each has come alone. A pair may hit a
+     * majority. Actions and faults that destroy data stay alone.
+     */
+    public FaultTest<C> overlapFaults() {
+        plan.overlapsFaults = true;
+        return this;
+    }
+
+    /**
+     * Injects only the faults of a file, with its targets, times and lengths. Each run leaves such a file as {@code
+     * faults.txt}. It names faults of this test, so keep {@link #faults} as it is.
+     */
+    public FaultTest<C> replay(Path file) {
+        plan.replayedFile = file;
+        return this;
+    }
+
     /** Tells whether a node is the leader now. An exception or a timeout means that it is not. */
     public FaultTest<C> leader(Call<Node, Boolean> isLeader) {
         plan.isLeader = isLeader;
@@ -102,7 +126,8 @@ public final class FaultTest<C> {
 
     /**
      * Tells whether a node is ready: it has started or come back, and the next fault may hit another one. An exception
-     * or a timeout means that it is not. Without this, a node is ready when its ports accept.
+     * or a timeout means that it is not. Without this, a node is ready when its ports accept. Where a port belongs
+     * to a role, as many nodes as before must accept there.
      */
     public FaultTest<C> ready(Call<Node, Boolean> isReady) {
         plan.isReady = isReady;
@@ -111,7 +136,8 @@ public final class FaultTest<C> {
 
     /**
      * Names ports at which traffic may escape the faults, because it does not matter to the test. Such traffic
-     * otherwise makes the run undecided.
+     * otherwise makes the run undecided. So does an announced address in the JVM under faults of links, because peers
+     * may use it.
      */
     public FaultTest<C> allowBypass(String... portNames) {
         plan.allowedBypasses.addAll(List.of(portNames));
@@ -187,7 +213,11 @@ public final class FaultTest<C> {
         return this;
     }
 
-    /** Sets after how long a call is given up, with an unknown outcome. The default is one second. */
+    /**
+     * Sets after how long a call is given up, with an unknown outcome. The default is one second. So that no lock stays
+     * taken, {@code acquire} and {@code release} may take until 5 s after their start or after a fault, and at most 30
+     * s. If an {@code acquire} returns even later, its operation still goes on.
+     */
     public FaultTest<C> timeout(Duration time) {
         plan.timeout = Plan.positive("the timeout", time);
         return this;
@@ -228,6 +258,7 @@ public final class FaultTest<C> {
      *     succeeded, nothing shows that a fault has happened or that the system has reacted, a node does not come
      *     back, or the thread was interrupted.
      * @throws IllegalStateException if the test has no operation or no model, or both a model and a workload
+     * @throws IllegalArgumentException if the file of {@link #replay} cannot be read or does not fit the test
      */
     public Result run() {
         if (plan.operations.isEmpty()) {
@@ -237,6 +268,9 @@ public final class FaultTest<C> {
             plan.driver = plan.workload.newDriver(plan);
         } else if (plan.model.isEmpty() && plan.specification == null) {
             throw new IllegalStateException("the test has no model; name one, as in model(\"register\")");
+        }
+        if (plan.replayedFile != null) {
+            plan.replayed = FaultFile.read(plan.replayedFile, plan.faults, plan.nodes.names());
         }
         Result result = new Run<>(plan).execute();
         System.out.println(result.text());

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -49,6 +50,7 @@ final class HistoryFile implements AutoCloseable {
     private final Set<String> answeringNodes = new HashSet<>();
     private final Set<String> finallyAnsweringNodes = new HashSet<>();
     private final Map<String, Long> errorCounts = new HashMap<>();
+    private final Failures failures = new Failures();
     private @Nullable IOException failure;
 
     HistoryFile(Path file, Plan<?> plan) throws IOException {
@@ -81,6 +83,9 @@ final class HistoryFile implements AutoCloseable {
         synchronized (this) {
             write(line);
             counts[ending.ordinal()]++;
+            if (ending == Ending.FAIL) {
+                failures.addCallWithoutEffect(returnNs);
+            }
             hasSucceeded.merge(call.function(), ending == Ending.OK, Boolean::logicalOr);
             if (ending == Ending.OK || ending == Ending.REFUSED) {
                 answeringNodes.add(call.node().name());
@@ -96,22 +101,32 @@ final class HistoryFile implements AutoCloseable {
         String start = error.lines().findFirst().orElse("");
         String text = start.substring(0, Math.min(start.length(), ERROR_LENGTH_MAX));
         write("{\"error\":" + JsonValues.of(text) + ",\"node\":\"" + node + "\",\"at\":" + atNs + "}");
+        failures.addError(node, atNs, text);
         if (errorCounts.size() < ERROR_KINDS_MAX || errorCounts.containsKey(text)) {
             errorCounts.merge(text, 1L, Long::sum);
         }
+    }
+
+    /** Only for a closed file. */
+    synchronized Failures failures() {
+        return failures;
     }
 
     synchronized void addFault(String label, long startNs, long endNs) {
         write("{\"fault\":" + JsonValues.of(label) + ",\"start\":" + startNs + ",\"end\":" + endNs + "}");
     }
 
-    /** Adds to a closed file what the checker cannot see in the calls, so that it gives the file the test's verdict. */
-    static void conclude(Path file, Plan<?> plan, List<String> problems) throws IOException {
+    /**
+     * Adds to a closed file what the checker cannot see in the calls, so that it gives the file the test's verdict.
+     *
+     * @param start the wall clock at the time 0, for the checker's page
+     */
+    static void conclude(Path file, Plan<?> plan, OffsetDateTime start, List<String> problems) throws IOException {
+        Map<String, Object> facts =
+                new TreeMap<>(plan.workload == null ? Map.of() : plan.driver().facts());
+        facts.put("start", RunPage.format(start));
         try (Writer end = new FileWriter(file.toFile(), StandardCharsets.UTF_8, true)) {
-            if (plan.workload != null) {
-                end.write(JsonValues.of(
-                                Map.of("facts", new TreeMap<>(plan.driver().facts()))) + "\n");
-            }
+            end.write(JsonValues.of(Map.of("facts", facts)) + "\n");
             for (String problem : problems) {
                 end.write(JsonValues.of(Map.of("undecided", problem)) + "\n");
             }

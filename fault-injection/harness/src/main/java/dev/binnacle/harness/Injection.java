@@ -19,12 +19,19 @@ record Injection(Fault fault, List<String> targets, String leader, long beginNs)
 
     /** Such as {@code kill n2 (leader)}. */
     String label() {
-        return fault.name() + " " + String.join(",", targets)
-                + (fault.needsLeader() ? " (" + fault.target().expression() + ")" : role());
+        return fault.name() + " " + String.join(",", targets) + role();
     }
 
     private String role() {
-        return leader.isEmpty() || !fault.leavesChoice() ? "" : hitsLeader() ? " (leader)" : " (follower)";
+        if (!dependsOnRoles()) {
+            return "";
+        }
+        return !hitsLeader() ? " (follower)" : targets.size() == 1 ? " (leader)" : " (with the leader)";
+    }
+
+    /** Whether the leader was known, and the targets were not given by their names. */
+    boolean dependsOnRoles() {
+        return !leader.isEmpty() && !fault.target().isFixed();
     }
 
     boolean hitsLeader() {

@@ -77,6 +77,11 @@ final class LogDriver<C> implements Workload.Driver<C> {
     }
 
     @Override
+    public String explainWait() {
+        return drain.explainWait();
+    }
+
+    @Override
     public Map<String, Object> header() {
         return Map.of("model", Brokers.LOG, "consistency", promise.name());
     }

@@ -53,7 +53,8 @@ public final class Node {
     }
 
     /**
-     * The directory for the node's data, which is empty at first and deleted at the end. A power cut hits only this.
+     * The directory for the node's data, which is empty at first and deleted at the end. Faults of disks and files
+     * hit only this.
      */
     public Path directory() {
         return cluster.volume(name()).directory();

@@ -12,6 +12,7 @@ import dev.binnacle.local.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,9 +22,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /** The nodes of one run. There is a subclass for each way to run a node. */
 abstract class NodeCluster extends Cluster {
@@ -33,22 +36,27 @@ abstract class NodeCluster extends Cluster {
     private final Map<List<Object>, Node> views = new ConcurrentHashMap<>();
     private final Set<String> dying = ConcurrentHashMap.newKeySet();
     private final ProxyNetwork relays;
+    private final Random random;
+    private final IntactFiles intactFiles = new IntactFiles(this);
     private final Map<List<Object>, Integer> relayPorts = new HashMap<>(); // guarded by itself
     private final Map<Object, Map<String, LinkImpairment>> clientImpairmentsByFault = new LinkedHashMap<>();
+    private volatile Path directory = Path.of("");
     private volatile boolean hasFaultsOfClients;
     private volatile boolean areClientsImpaired;
 
     NodeCluster(long seed) {
         this.relays = new ProxyNetwork(seed);
+        this.random = new Random(seed);
     }
 
     /** Creates the nodes with their directories, and starts all of them at once. */
     final void start(Plan<?> plan, Workspace workspace, Path logFolder) throws IOException {
+        directory = workspace.directory();
         hasFaultsOfClients = plan.faults.stream().anyMatch(Fault::affectsClients);
         for (int number = 1; number <= plan.nodes.count(); number++) {
             Node node = new Node(this, number, Node.Caller.NODE);
-            createVolume(node.name(), workspace.directory(), plan.hasPowerCuts());
-            if (plan.hasPowerCuts()) {
+            createVolume(node.name(), directory, plan.needsDisks());
+            if (plan.needsDisks()) {
                 Directories.delete(node.directory().resolve("lost+found")); // servers refuse a directory that has files
                 Shell.run("sync", node.directory().toString());
             }
@@ -80,6 +88,21 @@ abstract class NodeCluster extends Cluster {
     /** What is known about the end of a node that does not run. */
     String explainEnd(Node node) throws IOException {
         return "its log " + log(node) + " ends with:\n" + ManagedProcess.endOfLog(log(node));
+    }
+
+    /** @throws IOException if the fault would hang, or would miss the data that it is meant for */
+    final void prepareFaultOfNode(Fault.Kind kind, String member) throws IOException {
+        if ((kind.endsNodes() || kind.needsDisks()) && volume(member).isFrozen()) {
+            throw new IOException("another fault has frozen the disk of " + member + "; let that one end first");
+        }
+        if (kind.needsDisks() || kind == Fault.Kind.DAMAGE) {
+            try (Stream<Path> files = Files.list(node(member).directory())) {
+                if (files.findAny().isEmpty()) {
+                    throw new IOException(
+                            member + " keeps no file in its directory(), which is all that the fault hits");
+                }
+            }
+        }
     }
 
     /** @throws IOException if a fault of links would have no effect */
@@ -179,6 +202,20 @@ abstract class NodeCluster extends Cluster {
                 }
             });
         }
+    }
+
+    /** For all that the run keeps only while it lasts. */
+    final Path directory() {
+        return directory;
+    }
+
+    /** For the places at which files are damaged. */
+    final Random random() {
+        return random;
+    }
+
+    final IntactFiles intactFiles() {
+        return intactFiles;
     }
 
     final ProxyNetwork relays() {

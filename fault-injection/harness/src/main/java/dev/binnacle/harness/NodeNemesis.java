@@ -9,8 +9,7 @@ import dev.binnacle.harness.nemesis.Nemesis;
 import dev.binnacle.harness.nemesis.RunClock;
 import dev.binnacle.harness.nemesis.ScheduledFault;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -21,7 +20,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 
 /** The nemesis of a test. It collects the evidence that each fault has happened. */
 final class NodeNemesis extends Nemesis<NodeCluster> {
@@ -30,19 +28,23 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
     /** Beyond one for each node, a fault gets so many attempts to cover the roles. */
     private static final int SPARE_ATTEMPTS = 2;
 
+    private static final long OVERLAP_NS_MIN = 1_000_000_000;
+
     /** What is known about one entry of the schedule so far. */
     private static final class Progress {
         final Schedule.Entry entry;
         Injection injection;
         List<String> eligible = List.of();
         Reaction.Outcome reaction = Reaction.Outcome.NONE_EXPECTED;
+        boolean hasHappened;
         boolean hasMissedClients;
         long startNs;
         long endNs;
+        long lengthNs; // without its injection and its healing
 
         Progress(Schedule.Entry entry) {
             this.entry = entry;
-            this.injection = new Injection(entry.fault(), List.of(), "", 0);
+            this.injection = entry.planned();
         }
     }
 
@@ -74,7 +76,7 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
         this.random = new Random(new SplittableRandom(plan.seed).nextLong()); // similar seeds would begin alike
         this.load = new ClientLoad(plan, clients);
         this.targets = new Targets(plan, clients, clock, load, random);
-        this.table = new FaultTable(clients.activity());
+        this.table = new FaultTable(clients.activity()::counts);
     }
 
     /**
@@ -87,11 +89,15 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
         List<Fault> round = new ArrayList<>(
                 plan.faults.stream().filter(fault -> fault.start().isEmpty()).toList());
         Collections.shuffle(round, random);
-        if (round.size() < plan.faults.size()) {
+        if (!plan.replayed.isEmpty()) {
+            play(plan.replayed, false);
+        } else if (round.size() < plan.faults.size()) {
             play(Schedule.draw(plan.faults, plan.duration, random), false);
             round.forEach(this::coverRoles);
+            overlapUntilTheEnd(round);
         } else {
             round.forEach(this::coverRoles);
+            overlapUntilTheEnd(round);
             repeatUntilTheEnd(round);
         }
         healingErrors().forEach(evidence::addProblem);
@@ -142,6 +148,56 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
         return !futile.contains(fault) && !recovery.hasFailed() && clients.mayWaitUntil(Long.MAX_VALUE);
     }
 
+    /** Each fault overlaps with the next one of a shuffled round. The first round is always complete. */
+    private void overlapUntilTheEnd(List<Fault> faults) {
+        List<Fault> round = new ArrayList<>(faults.stream()
+                .filter(Fault::mayOverlap)
+                .filter(this::mayRepeat)
+                .toList());
+        if (!plan.overlapsFaults || round.isEmpty() || !recovery.awaitNodes(lastLabel)) {
+            return;
+        }
+        boolean hasOverlapped = false;
+        for (int count = 0; count < round.size() || (hasOverlapped && hasTimeLeft()); count++) {
+            if (count % round.size() == 0) {
+                Collections.shuffle(round, random);
+            }
+            Fault first = round.get(count % round.size());
+            if (!mayRepeat(first)) {
+                return;
+            }
+            hasOverlapped |= overlap(first, round.get((count + 1) % round.size()));
+        }
+        if (!hasOverlapped) {
+            evidence.addProblem("no two faults are shown to have overlapped; give them targets that leave a choice,"
+                    + " such as one, or different nodes");
+        }
+    }
+
+    /** Returns whether both have happened. A system needs as long to react to both as it has needed for either. */
+    private boolean overlap(Fault first, Fault second) {
+        List<Injection> pair;
+        try {
+            pair = targets.choosePair(first, second);
+        } catch (IOException e) {
+            evidence.addProblem("'" + first + "' and '" + second + "' could not overlap: " + e.getMessage());
+            futile.add(first);
+            return false;
+        }
+        if (pair.getLast().targets().isEmpty()) {
+            return false;
+        }
+        long lengthNs = progress.values().stream()
+                .filter(each ->
+                        each.entry.fault().equals(first) || each.entry.fault().equals(second))
+                .mapToLong(each -> each.lengthNs)
+                .reduce(OVERLAP_NS_MIN, Math::max);
+        List<Schedule.Entry> entries =
+                Schedule.overlap(pair.getFirst(), pair.getLast(), Duration.ofNanos(lengthNs), random);
+        play(entries, true);
+        return entries.stream().allMatch(entry -> progressOf(entry.scheduled()).hasHappened);
+    }
+
     private void repeatUntilTheEnd(List<Fault> round) {
         while (round.stream().anyMatch(this::mayRepeat) && hasTimeLeft()) {
             Collections.shuffle(round, random);
@@ -181,14 +237,17 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
     @Override
     protected boolean isSuperfluous(ScheduledFault scheduled) {
         Schedule.Entry entry = progressOf(scheduled).entry;
-        if (entry.fault().start().isPresent()) {
+        if (entry.fault().start().isPresent() || entry.occasion() == Schedule.Occasion.OVERLAP) {
             return false;
+        }
+        if (entry.occasion() == Schedule.Occasion.REPLAY) { // its time includes such a wait
+            return !lastLabel.isEmpty() && active.isEmpty() && !awaitService();
         }
         boolean mayHoldNodes =
                 active.stream().anyMatch(fault -> !fault.affectsClients() && fault.kind() != Fault.Kind.DELAY);
         boolean hasWaited = lastLabel.isEmpty()
                 || plan.faults.stream().allMatch(fault -> fault.start().isEmpty());
-        return (entry.isRepetition() && isOverdue())
+        return (entry.occasion() == Schedule.Occasion.REPETITION && isOverdue())
                 || !(hasWaited || mayHoldNodes || withScheduleHeld(() -> recovery.awaitNodes(lastLabel)));
     }
 
@@ -198,9 +257,13 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
         Fault fault = due.entry.fault();
         Targets.Choice choice;
         try {
-            choice = targets.choose(fault);
-            if (fault.kind() == Fault.Kind.POWER_CUT) {
-                requireData(choice.injection().targets());
+            choice = switch (due.entry.occasion()) {
+                case FIRST, REPETITION -> targets.choose(fault);
+                case OVERLAP -> new Targets.Choice(due.injection, List.of());
+                case REPLAY -> targets.transfer(due.injection, active.isEmpty());
+            };
+            for (String target : choice.injection().targets()) {
+                cluster.prepareFaultOfNode(fault.kind(), target);
             }
             if (fault.affectsLinks()) {
                 cluster.prepareFaultOfLinks();
@@ -225,18 +288,6 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
         long nowNs = clock.nowNs();
         table.mark(nowNs);
         return nowNs;
-    }
-
-    /** Otherwise the power cut would be a mere kill. */
-    private void requireData(List<String> nodes) throws IOException {
-        for (String target : nodes) {
-            try (Stream<Path> files = Files.list(cluster.node(target).directory())) {
-                if (files.findAny().isEmpty()) {
-                    throw new IOException(
-                            target + " keeps no file in its directory(), which is all that a power cut hits");
-                }
-            }
-        }
     }
 
     /** A slow start or stop must not shorten the faults that follow it. */
@@ -289,10 +340,15 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
         if (injection.kind().endsNodes()) {
             clients.ledger().protectAfterRestart(clock.nowNs());
         }
+        ending.hasHappened = happened.isVerified();
+        ending.lengthNs = clock.nowNs() - injection.beginNs();
         return happened;
     }
 
-    /** A fault waits for a reaction that it does not need only once. */
+    /**
+     * A fault waits for a reaction that it does not need only once. A partial partition always does, because the calls
+     * do not show whether the system has still to notice it.
+     */
     private Reaction.Outcome awaitReaction(Injection injection, InjectableFault<NodeCluster> fault) {
         long endNs = injection.beginNs() + plan.reactionTimeout.toNanos();
         while (!effectOf(fault).map(Verification::isVerified).orElse(true)) {
@@ -302,7 +358,7 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
             clock.waitMs(5 * POLL_INTERVAL_MS);
         }
         Reaction.Outcome outcome = new Reaction(plan, cluster, clients, clock, injection)
-                .await(!awaitedInVain.contains(injection.fault()));
+                .await(!awaitedInVain.contains(injection.fault()) || injection.kind() == Fault.Kind.PARTIAL_PARTITION);
         if (clock.nowNs() >= endNs) {
             awaitedInVain.add(injection.fault());
         }
@@ -310,6 +366,9 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
     }
 
     private Verification explained(Verification effect, Injection injection) {
+        if (injection.fault().affectsNodes()) {
+            return effect;
+        }
         if (injection.fault().affectsLinks()) {
             return effect.isVerified()
                     ? effect
@@ -380,20 +439,25 @@ final class NodeNemesis extends Nemesis<NodeCluster> {
 
     private Optional<FaultJudge.Trial> report(FaultRecord record, HistoryFile history) {
         Progress done = progressOf(record.scheduled());
+        // One fault can rightly keep another from its effect, and each has come alone before.
+        boolean isExcused = done.entry.occasion() == Schedule.Occasion.OVERLAP && !done.hasHappened;
         if (!record.isInjected()) {
-            evidence.addProblem("'" + done.entry.fault() + "' could not be injected: " + record.skipReason());
+            if (!isExcused) {
+                evidence.addProblem("'" + done.entry.fault() + "' could not be injected: " + record.skipReason());
+            }
             return Optional.empty();
         }
-        String label = done.injection.label();
         Verification happened = Objects.requireNonNull(record.verifications().injected());
-        history.addFault(label, record.injectedNs(), record.healedNs());
-        table.add(
-                label,
+        history.addFault(done.injection.label(), record.injectedNs(), record.healedNs());
+        table.add(new FaultTable.Row(
+                done.injection,
                 done.startNs,
                 done.endNs,
-                (happened.isVerified() ? "" : "NOT SHOWN: ")
-                        + happened.evidence()
-                        + (done.reaction.text().isEmpty() ? "" : "; " + done.reaction.text()));
+                done.reaction.text().isEmpty() ? happened : happened.and(Verification.verified(done.reaction.text()))));
+        if (isExcused) {
+            return Optional.empty();
+        }
+        evidence.addToFaultFile(FaultFile.lineOf(done.injection, done.startNs - beginNs, done.lengthNs));
         return Optional.of(new FaultJudge.Trial(
                 done.injection,
                 happened,

@@ -2,6 +2,7 @@ package dev.binnacle.harness;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** How the nodes of a test are started. {@link ContainerNodes} has a third way. Each run starts new nodes. */
 public final class Nodes {
@@ -58,6 +59,10 @@ public final class Nodes {
 
     int count() {
         return count;
+    }
+
+    List<String> names() {
+        return IntStream.rangeClosed(1, count).mapToObj(number -> "n" + number).toList();
     }
 
     NodeCluster newCluster(long seed) {

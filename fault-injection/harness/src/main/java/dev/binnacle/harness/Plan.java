@@ -2,6 +2,7 @@ package dev.binnacle.harness;
 
 import dev.binnacle.checker.model.Specification;
 import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.host.ClockFile;
 import dev.binnacle.harness.host.HostCapabilities;
 import dev.binnacle.harness.injection.TargetSelector;
 import java.nio.file.Path;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The settings of a test. {@link FaultTest} documents and changes them, and a run only reads them. */
@@ -25,6 +25,12 @@ final class Plan<C> {
     final List<FaultTest.Operation<C>> operations = new ArrayList<>();
     final List<Fault> faults = new ArrayList<>();
     final Set<String> allowedBypasses = new HashSet<>();
+    boolean overlapsFaults;
+
+    @Nullable
+    Path replayedFile;
+
+    List<Schedule.Entry> replayed = List.of(); // read anew for each run
     Procedure<C> setUp = client -> {};
     FaultTest.@Nullable Operation<C> finalRead;
     Predicate<Exception> hadNoEffect = exception -> false;
@@ -87,22 +93,42 @@ final class Plan<C> {
         return Objects.requireNonNull(driver);
     }
 
-    boolean hasPowerCuts() {
-        return faults.stream().anyMatch(fault -> fault.kind() == Fault.Kind.POWER_CUT);
+    boolean needsDisks() {
+        return faults.stream().anyMatch(fault -> fault.kind().needsDisks());
+    }
+
+    /** Why the faults can never be injected as the test wants it; empty if they can. */
+    List<String> obstacles() {
+        List<String> obstacles = new ArrayList<>();
+        for (Fault fault : faults) {
+            obstacle(fault).ifPresent(reason -> obstacles.add("'" + fault + "' cannot be injected: " + reason));
+        }
+        if (overlapsFaults && faults.stream().noneMatch(Fault::mayOverlap)) {
+            obstacles.add("no fault can overlap with another: each has a time, is an action, or destroys data");
+        }
+        return obstacles;
     }
 
     /** Why a fault can never be injected into these nodes on this machine, if that is so. */
-    Optional<String> obstacle(Fault fault) {
+    private Optional<String> obstacle(Fault fault) {
         return targetObstacle(fault).or(() -> switch (fault.kind()) {
             case PAUSE ->
                 nodes.kind() == Nodes.Kind.JVM
                         ? Optional.of("nodes in the JVM cannot be paused; run them as commands or containers")
                         : Optional.empty();
             case PARTITION -> linkObstacle();
+            case PARTIAL_PARTITION ->
+                nodes.count() == 2 ? Optional.of("it needs three nodes, and the test has two") : linkObstacle();
             case DELAY ->
                 linkObstacle()
                         .or(() -> nodes.kind() == Nodes.Kind.CONTAINER ? lack(Capability.DELAYS) : Optional.empty());
             case POWER_CUT -> lack(Capability.POWER_CUT);
+            case BLOCKED_DISK, SLOW_DISK -> lack(Capability.DISKS);
+            case DAMAGE -> damageObstacle(fault);
+            case CLOCK ->
+                nodes.kind() == Nodes.Kind.COMMAND
+                        ? lack(Capability.CLOCKS).or(ClockFile::unobservableReason)
+                        : Optional.of("only a command can get a clock of its own; run the nodes with Nodes.ofCommand");
             case STOP, CLIENT_CUT, CLIENT_TRAFFIC, OWN, ACTION -> Optional.empty();
         });
     }
@@ -114,12 +140,25 @@ final class Plan<C> {
         List<String> words = List.of(fault.target().expression().split(",", -1));
         boolean isNameUnknown = words.stream()
                 .filter(word -> !TargetSelector.KEYWORDS.contains(word))
-                .anyMatch(
-                        word -> IntStream.rangeClosed(1, nodes.count()).noneMatch(number -> word.equals("n" + number)));
+                .anyMatch(word -> !nodes.names().contains(word));
         return isNameUnknown
                         || words.size() > nodes.count()
                         || Collections.frequency(words, "follower") >= nodes.count()
                 ? Optional.of("the test has only " + (nodes.count() == 1 ? "one node" : nodes.count() + " nodes"))
+                : Optional.empty();
+    }
+
+    /** An open port does not show that a node has its data again. */
+    private Optional<String> damageObstacle(Fault fault) {
+        boolean hitsNodesInTurn = nodes.count() > 1
+                && fault.start().isEmpty()
+                && faults.stream()
+                        .filter(each -> each.kind() == Fault.Kind.DAMAGE)
+                        .anyMatch(each ->
+                                !each.target().isFixed() || !each.target().equals(fault.target()));
+        return hitsNodesInTurn && isReady == null
+                ? Optional.of("it could destroy the data of the next node before the last one has caught up; say with"
+                        + " ready(...) when a node has, or name one target, such as n1")
                 : Optional.empty();
     }
 

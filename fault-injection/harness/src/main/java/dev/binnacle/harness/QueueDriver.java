@@ -153,6 +153,11 @@ final class QueueDriver<C> implements Workload.Driver<C> {
     }
 
     @Override
+    public String explainWait() {
+        return drain.explainWait();
+    }
+
+    @Override
     public Map<String, Object> header() {
         return Map.of("model", Brokers.QUEUE, "consistency", promise.name());
     }

@@ -72,9 +72,10 @@ final class Reaction {
                 running.stream().filter(injection.targets()::contains).toList();
         return switch (injection.kind()) {
             case PARTITION -> hit.size() > others.size() ? hit : others;
-            case STOP, POWER_CUT, PAUSE -> others;
-            case CLIENT_CUT, OWN -> others.isEmpty() ? hit : others;
-            case DELAY, CLIENT_TRAFFIC, ACTION -> List.of();
+            case PARTIAL_PARTITION -> running;
+            case STOP, POWER_CUT, DAMAGE, PAUSE -> others;
+            case BLOCKED_DISK, CLOCK, CLIENT_CUT, OWN -> others.isEmpty() ? hit : others;
+            case DELAY, SLOW_DISK, CLIENT_TRAFFIC, ACTION -> List.of();
         };
     }
 

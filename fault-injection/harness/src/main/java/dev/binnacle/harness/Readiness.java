@@ -57,7 +57,7 @@ final class Readiness {
         List<Lack> missing = findMissing();
         while (!missing.isEmpty()
                 && clients.mayWaitUntil(endNs)
-                && cluster.members().stream().allMatch(cluster::isRunning)) {
+                && cluster.nodes().stream().allMatch(this::runsOrIsRestored)) {
             clients.await(() -> false, POLL_INTERVAL);
             missing = findMissing();
         }
@@ -65,7 +65,12 @@ final class Readiness {
             hasLookedForLatePorts = true;
             awaitLatePorts();
         }
+        cluster.intactFiles().withdrawOffers();
         return missing;
+    }
+
+    private boolean runsOrIsRestored(Node node) {
+        return cluster.isRunning(node.name()) || cluster.intactFiles().restore(node);
     }
 
     private void awaitLatePorts() {

@@ -26,10 +26,7 @@ final class Run<C> {
     }
 
     Result execute() {
-        for (Fault fault : plan.faults) {
-            plan.obstacle(fault)
-                    .ifPresent(reason -> evidence.addProblem("'" + fault + "' cannot be injected: " + reason));
-        }
+        plan.obstacles().forEach(evidence::addProblem);
         if (!evidence.hasProblems()) {
             recordUntilExit();
         }
@@ -70,6 +67,7 @@ final class Run<C> {
         try (HistoryFile history = evidence.createHistory()) {
             cluster.start(plan, workspace, folder);
             RunClock clock = new RunClock();
+            evidence.setStart(clock.start());
             try (Clients<C> clients = new Clients<>(plan, cluster, clock, history)) {
                 clients.setUp();
                 clients.start();
@@ -113,7 +111,8 @@ final class Run<C> {
         }
         clients.stop();
         table.mark(clock.nowNs());
-        evidence.setFaults(table.lines());
+        evidence.setFaults(table);
+        cluster.intactFiles().notes().forEach(evidence::addNote);
         if (clients.abortion().isEmpty() && !Thread.currentThread().isInterrupted()) {
             new FinalReads<>(plan, clients, evidence).run(history, faultsEndNs);
         }

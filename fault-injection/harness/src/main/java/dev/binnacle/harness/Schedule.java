@@ -16,8 +16,25 @@ final class Schedule {
     private static final long LENGTH_MS_MIN = 1_000;
     private static final long LENGTH_MS_MAX = 4_000;
 
-    /** @param isRepetition whether the fault has an earlier entry */
-    record Entry(ScheduledFault scheduled, Fault fault, boolean isRepetition) {}
+    /** Why a fault has an entry. */
+    enum Occasion {
+        FIRST,
+        REPETITION,
+        OVERLAP,
+        REPLAY
+    }
+
+    /** @param planned has targets only for an overlap or a replay; otherwise they are chosen when the fault is due */
+    record Entry(ScheduledFault scheduled, Injection planned, Occasion occasion) {
+        static Entry of(Injection planned, long atNs, long lengthNs, Occasion occasion) {
+            return new Entry(
+                    new ScheduledFault(atNs, List.of(planned.fault().toString()), lengthNs), planned, occasion);
+        }
+
+        Fault fault() {
+            return planned.fault();
+        }
+    }
 
     private Schedule() {}
 
@@ -51,11 +68,33 @@ final class Schedule {
         return entry(fault, drawNs(GAP_MS_MIN, GAP_MS_MAX, random), false, random);
     }
 
+    /**
+     * After a gap, two faults of which the second begins in the first half of the other.
+     *
+     * @param length for those that have none of their own
+     */
+    static List<Entry> overlap(Injection first, Injection second, Duration length, Random random) {
+        long atNs = drawNs(GAP_MS_MIN, GAP_MS_MAX, random);
+        Entry earlier = overlapping(first, atNs, length);
+        long offsetNs = random.nextLong(earlier.scheduled().durationNs() / 2);
+        return List.of(earlier, overlapping(second, atNs + offsetNs, length));
+    }
+
+    private static Entry overlapping(Injection alone, long atNs, Duration usualLength) {
+        Duration length = alone.fault().length().orElse(usualLength);
+        Injection planned = new Injection(alone.fault().lasting(length), alone.targets(), alone.leader(), 0);
+        return Entry.of(planned, atNs, length.toNanos(), Occasion.OVERLAP);
+    }
+
     private static Entry entry(Fault fault, long atNs, boolean isRepetition, Random random) {
         long lengthNs = fault.kind() == Fault.Kind.ACTION
                 ? 0
                 : fault.length().map(Duration::toNanos).orElseGet(() -> drawNs(LENGTH_MS_MIN, LENGTH_MS_MAX, random));
-        return new Entry(new ScheduledFault(atNs, List.of(fault.toString()), lengthNs), fault, isRepetition);
+        return Entry.of(
+                new Injection(fault, List.of(), "", 0),
+                atNs,
+                lengthNs,
+                isRepetition ? Occasion.REPETITION : Occasion.FIRST);
     }
 
     private static long drawNs(long minimumMs, long maximumMs, Random random) {

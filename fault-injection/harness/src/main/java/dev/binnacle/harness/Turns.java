@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -32,6 +33,8 @@ final class Turns<C> {
     private final long periodNs;
     private final int uniqueStep;
     private final AtomicLong nextUnique;
+    private final String name;
+    private final AtomicInteger sessionCount = new AtomicInteger();
 
     // Guarded by this.
     private final SplittableRandom random;
@@ -63,6 +66,7 @@ final class Turns<C> {
         this.periodNs = Math.max(1, TimeUnit.SECONDS.toNanos((long) burstSize * plan.clientCount) / plan.ratePerSecond);
         this.uniqueStep = plan.clientCount + plan.nodes.count();
         this.nextUnique = new AtomicLong(index + 1);
+        this.name = node + "/" + (index + 1);
         this.lastSuccessNs = new long[operations.size()];
         this.avoidedUntilNs = new long[operations.size()];
         Arrays.fill(lastSuccessNs, -1);
@@ -74,6 +78,12 @@ final class Turns<C> {
 
     boolean isFinal() {
         return isFinal;
+    }
+
+    /** A name for the history, such as {@code n2/5} at first and {@code n2/5#2} next. They share a lane of the page. */
+    String nameNewSession() {
+        int session = sessionCount.incrementAndGet();
+        return session == 1 ? name : name + "#" + session;
     }
 
     long unique() {

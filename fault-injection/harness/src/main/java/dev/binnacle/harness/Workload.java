@@ -66,6 +66,9 @@ public final class Workload<C> {
 
         void drain(C client, Recorder op) throws Exception;
 
+        /** A sentence on how long the drain has waited. */
+        String explainWait();
+
         /** The model and the promise, for the first line of the history. */
         Map<String, Object> header();
 

@@ -25,7 +25,7 @@ final class Workspace implements AutoCloseable {
      * finds them. All other tests also work on systems other than Linux.
      */
     Workspace(Plan<?> plan) throws IOException {
-        if (plan.nodes.kind() == Nodes.Kind.COMMAND || plan.hasPowerCuts()) {
+        if (plan.nodes.kind() == Nodes.Kind.COMMAND || plan.needsDisks()) {
             ClusterReservation.cleanAbandoned();
             reservation = ClusterReservation.acquire();
             directory = reservation.directory();

@@ -19,6 +19,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -123,6 +124,48 @@ class FaultsTest {
                         "'kill n2' cannot be injected: the test has only one node",
                         "'kill leader' cannot be injected: the test does not say which node leads");
         assertThat(events).isEmpty();
+    }
+
+    @Test
+    void a_fault_that_these_nodes_cannot_bear_is_refused_with_what_it_needs() {
+        FaultTest<Node> test = test(
+                objects(2),
+                Fault.ring(),
+                Fault.bridge("one"),
+                Fault.wipe("one"),
+                Fault.shiftClock("n1", SHORT.negated()));
+
+        assertThatThrownBy(test::run)
+                .hasMessageContainingAll(
+                        "'ring all' cannot be injected: it needs three nodes",
+                        "'bridge one' cannot be injected: it needs three nodes",
+                        "'wipe one' cannot be injected: it could destroy the data of the next node",
+                        "'shift-clock -20ms n1' cannot be injected: only a command can get a clock of its own");
+        assertThat(events).isEmpty();
+    }
+
+    @Test
+    void faults_that_stay_alone_cannot_be_asked_to_overlap() {
+        assertThatThrownBy(test(objects(1), Fault.wipe("all"), now(Fault.kill("all")))
+                        .overlapFaults()::run)
+                .hasMessageContaining("no fault can overlap with another");
+        assertThat(events).isEmpty();
+    }
+
+    @Test
+    void a_number_that_makes_no_fault_is_refused() {
+        List<Supplier<Fault>> faults = List.of(
+                () -> Fault.dropPackets("one", 0),
+                () -> Fault.dropClientPackets("one", 100),
+                () -> Fault.throttle("one", 0),
+                () -> Fault.shiftClock("one", Duration.ZERO),
+                () -> Fault.driftClock("one", 1),
+                () -> Fault.driftClock("one", Double.NaN),
+                () -> Fault.bridge("majority"),
+                () -> Fault.flipBit("one", "[log"));
+
+        assertThat(faults)
+                .allSatisfy(fault -> assertThatThrownBy(fault::get).isInstanceOf(IllegalArgumentException.class));
     }
 
     @Test

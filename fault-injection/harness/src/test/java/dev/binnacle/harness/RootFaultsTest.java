@@ -181,6 +181,28 @@ class RootFaultsTest {
     }
 
     @Test
+    void no_kill_hangs_on_a_disk_that_another_fault_has_frozen() {
+        FaultTest<Store> test =
+                powerCut(true).faults(Fault.freezeDisk("n1").at(Duration.ZERO).lasting(Duration.ofSeconds(1)));
+
+        assertThatThrownBy(test::run)
+                .hasMessageStartingWith("UNDECIDED")
+                .hasMessageContaining("another fault has frozen the disk of n1");
+    }
+
+    @Test
+    void a_clock_that_no_program_reads_is_no_fault() {
+        FaultTest<Node> test = test(Nodes.ofCommand(1, _ -> List.of("tail", "-f", "/dev/null")), node -> node)
+                .operation((_, op) -> op.read("read", () -> null))
+                .faults(Fault.shiftClock("n1", Duration.ofHours(1))
+                        .at(Duration.ofSeconds(1))
+                        .lasting(Duration.ofSeconds(2)))
+                .model("register");
+
+        assertThatThrownBy(test::run).hasMessageContaining("it has not read the wrong time");
+    }
+
+    @Test
     void a_store_that_does_not_sync_loses_writes() {
         assertThatThrownBy(powerCut(false)::run).hasMessageStartingWith("VIOLATION");
     }

@@ -117,7 +117,7 @@ class WorkloadTest {
                 .run();
 
         assertThat(result.text()).startsWith("VALID").contains("exactly-once in total order", "Messages: ");
-        assertThat(result.page()).content().contains("drained");
+        assertThat(result.history()).content().contains("drained");
         assertThat(queue).isEmpty();
     }
 
@@ -164,7 +164,8 @@ class WorkloadTest {
 
         assertThatThrownBy(test::run)
                 .hasMessageStartingWith("VIOLATION")
-                .hasMessageContainingAll("Lost: ", "was not acknowledged, and never came again");
+                .hasMessageContainingAll("Lost: ", "was not acknowledged, and never came again")
+                .hasMessageFindingMatch("The drain has waited [1-9].* s after its last message.*quietTime");
     }
 
     @Test

@@ -6,6 +6,7 @@ import dev.binnacle.faults.cluster.MemberBuilds;
 import dev.binnacle.faults.injection.FileDamage.FileKind;
 import dev.binnacle.faults.injection.FileDamage.Part;
 import dev.binnacle.harness.host.Capability;
+import dev.binnacle.harness.injection.ClockFault;
 import dev.binnacle.harness.injection.DiskFaults;
 import dev.binnacle.harness.injection.FaultContext;
 import dev.binnacle.harness.injection.InjectableFault;
@@ -110,7 +111,7 @@ public final class FaultParser {
                         new LinkImpairment.HangConnections(),
                         linksAround(parseTarget(remaining), Partitions::outboundLinksOf));
             case "disconnect" -> NetworkDisconnectFault.of(parseTarget(remaining));
-            case "clock" -> ClockFault.of(parseClockChange(remaining), parseTarget(remaining));
+            case "clock" -> parseClock(remaining);
             case "fill-disk", "freeze-disk", "slow-disk", "fail-disk", "power-cut" ->
                 diskFault(kind, parseTarget(remaining));
             case "flip-bit", "truncate" -> parseFileDamage(kind, remaining);
@@ -262,9 +263,13 @@ public final class FaultParser {
                 / 100.0;
     }
 
-    private static String parseClockChange(Deque<String> remaining) {
-        return match(CLOCK, nextWord(remaining, "a change such as +60s, -1h or x2"))
+    private static InjectableFault<CampaignCluster> parseClock(Deque<String> remaining) {
+        String word = match(CLOCK, nextWord(remaining, "a change such as +60s, -1h or x2"))
                 .group();
+        ClockFault.Change change = word.startsWith("x")
+                ? new ClockFault.Change(0, Double.parseDouble(word.substring(1)))
+                : new ClockFault.Change((word.startsWith("-") ? -1 : 1) * parseDurationNs(word.substring(1)), 1);
+        return ClockFault.of("clock " + word, change, parseTarget(remaining), CampaignCluster::directory);
     }
 
     private static Matcher match(Pattern pattern, String text) {

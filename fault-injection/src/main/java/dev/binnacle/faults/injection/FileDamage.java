@@ -1,12 +1,10 @@
 package dev.binnacle.faults.injection;
 
+import dev.binnacle.harness.injection.FileBytes;
 import dev.binnacle.local.Directories;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -95,29 +93,12 @@ final class FileDamage {
     }
 
     private String flipBit(Path file, int lastBytes) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        int end = usedBytes(bytes);
-        int offset = end - 1 - random.nextInt(Math.min(lastBytes, end));
-        while (bytes[offset] == 0) {
-            offset++; // zeros are often unused space; this ends, since the last used byte is not 0
-        }
-        int bit = random.nextInt(Byte.SIZE);
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.write(ByteBuffer.wrap(new byte[] {(byte) (bytes[offset] ^ (1 << bit))}), offset);
-            channel.force(false);
-        }
-        return "bit " + bit + " of byte " + offset + " of " + dataDirectory.relativize(file);
+        return FileBytes.flipBit(file, lastBytes, random) + dataDirectory.relativize(file);
     }
 
-    /** Cuts a file off within its data. One file in four is emptied. */
     String truncate(FileKind kind) throws IOException {
         Path file = anyFileOf(kind);
-        int end = usedBytes(Files.readAllBytes(file));
-        int length = random.nextInt(4) == 0 ? 0 : random.nextInt(end);
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.truncate(length).force(true);
-        }
-        return "kept " + length + " of " + end + " bytes of " + dataDirectory.relativize(file);
+        return FileBytes.truncate(file, random) + dataDirectory.relativize(file);
     }
 
     Path anyFileOf(FileKind kind) throws IOException {
@@ -132,7 +113,7 @@ final class FileDamage {
             for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
                 boolean isInUse = !UNUSED.matcher(dataDirectory.relativize(file).toString())
                         .find();
-                if (isInUse && kindOf(file) == kind && usedBytes(Files.readAllBytes(file)) > 0) {
+                if (isInUse && kindOf(file) == kind && FileBytes.usedBytes(file) > 0) {
                     found.add(file);
                 }
             }
@@ -149,14 +130,5 @@ final class FileDamage {
         }
         boolean isNumbered = String.valueOf(file.getFileName()).matches("\\d{8}.*");
         return isNumbered && file.startsWith(dataDirectory.resolve(LOG_DIRECTORY)) ? FileKind.LOG : FileKind.METADATA;
-    }
-
-    /** Returns the length without the preallocated zeros at the end. */
-    private static int usedBytes(byte[] bytes) {
-        int end = bytes.length;
-        while (end > 0 && bytes[end - 1] == 0) {
-            end--;
-        }
-        return end;
     }
 }

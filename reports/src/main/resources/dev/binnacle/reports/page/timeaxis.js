@@ -1,5 +1,6 @@
 'use strict';
 // The timeline of a campaign: faults, leaders, unavailable windows, throughput and latency on a common time axis.
+// The harness draws the page of a test with it too, and adds lanes as `moreLanes`.
 
 const LEFT = 62;
 const charts = [];
@@ -58,8 +59,9 @@ function frameOf() {
 
 function drawAllLanes() {
   const frame = frameOf();
-  for (const [id, lanes] of [['faults', faultLanes], ['leaders', leaderLanes], ['down', downLanes]]) {
-    if (byId(id)) drawLanes(byId(id), lanes(), frame, selected);
+  const all = { faults: faultLanes, leaders: leaderLanes, down: downLanes, ...(typeof moreLanes === 'undefined' ? {} : moreLanes) };
+  for (const [id, lanes] of Object.entries(all)) {
+    if (byId(id)) drawLanes(byId(id), lanes(frame), frame, selected);
   }
 }
 
@@ -116,7 +118,7 @@ function throughputChart() {
   const { at, ok, fail, info, workloads } = data.throughput;
   const total = at.map((instant, index) => ok.reduce((sum, column) => sum + (column[index] ?? 0), 0));
   const workload = Math.max(0, byId('workload').selectedIndex);
-  const series = [lineOf('ok, all workloads', 0, count), lineOf('ok, ' + (workloads[workload] ?? 'none'), 2, count, { dash: [2, 3] })];
+  const series = [lineOf('ok, all', 0, count), lineOf('ok, ' + (workloads[workload] ?? 'none'), 2, count, { dash: [2, 3] })];
   series.push(lineOf('fail: no effect', 0, count, { stroke: colour('unknown'), dash: [5, 4] }));
   series.push(lineOf('info: unknown outcome', 0, count, { stroke: colour('invalid'), dash: [5, 4] }));
   timeChart(byId('throughput'), 210, series, [at, total, ok[workload] ?? [], fail, info], {

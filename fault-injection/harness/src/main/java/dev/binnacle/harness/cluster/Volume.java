@@ -3,7 +3,9 @@ package dev.binnacle.harness.cluster;
 import dev.binnacle.harness.host.StartedProcesses;
 import dev.binnacle.local.ProcessExit;
 import dev.binnacle.local.Shell;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class Volume {
     private static final long SIZE_BYTES = 1L << 30; // sparse: uses only the space that is written
     private static final long FREE_BYTES_WHEN_FULL = 64L << 10;
+    private static final int BLOCK_BYTES = 4 << 10;
     /** Calls EXT4_IOC_SHUTDOWN with flag 2, which does not even write ext4's journal. */
     private static final String SHUTDOWN_SCRIPT =
             "open(my $d, '<', $ARGV[0]) or die $!; my $f = pack('L', 2); ioctl($d, 0x8004587d, $f) or die $!";
@@ -30,6 +33,7 @@ public final class Volume {
     private final Path directory;
     private final @Nullable Path image; // null for a plain directory
     private @Nullable Process freezeLoop;
+    private boolean isFrozen;
 
     private Volume(Path directory, @Nullable Path image) {
         this.directory = directory;
@@ -81,6 +85,21 @@ public final class Volume {
         syncBallast();
     }
 
+    /** Like {@link #fill}, and then writes until that fails. */
+    public void fillCompletely() throws IOException {
+        fill();
+        try (OutputStream last = new FileOutputStream(ballast(0).toFile(), true)) {
+            for (long bytes = 0; bytes <= FREE_BYTES_WHEN_FULL; bytes += BLOCK_BYTES) {
+                last.write(new byte[BLOCK_BYTES]);
+            }
+        } catch (IOException full) {
+            syncBallast();
+            return;
+        }
+        freeSpace();
+        throw new IOException("the disk at " + directory + " still takes writes after it was filled");
+    }
+
     /** Leaves at most {@code freeBytes} of free space, until {@link #freeSpace}. */
     public void limitFreeSpace(long freeBytes) throws IOException {
         long surplusBytes = Files.getFileStore(directory).getUsableSpace() - freeBytes;
@@ -113,10 +132,17 @@ public final class Volume {
     /** Blocks all writes. */
     public void freeze() throws IOException {
         Shell.run("fsfreeze", "-f", directory.toString());
+        isFrozen = true;
+    }
+
+    /** A process that writes to a frozen disk cannot even be killed. */
+    public boolean isFrozen() {
+        return isFrozen;
     }
 
     public void thaw() throws IOException {
         Shell.run("fsfreeze", "-u", directory.toString());
+        isFrozen = false;
     }
 
     /** Freezes the file system for three quarters of the time. */

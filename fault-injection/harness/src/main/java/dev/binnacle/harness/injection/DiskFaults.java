@@ -15,16 +15,31 @@ public final class DiskFaults {
 
     private DiskFaults() {}
 
-    /** Uses up the free space. */
+    /** Uses up the free space, but for a few blocks. */
     public static <C extends Cluster> InjectableFault<C> fill(TargetSelector target) {
+        return fill(
+                target,
+                (cluster, member) -> cluster.volume(member).fill(),
+                (cluster, member) -> Verification.of(cluster.volume(member).isFull(), "usable space is below 64 KiB"));
+    }
+
+    /** For a member that may write too little to need more than a few blocks. */
+    public static <C extends Cluster> InjectableFault<C> fillCompletely(TargetSelector target) {
+        return fill(
+                target,
+                (cluster, member) -> cluster.volume(member).fillCompletely(),
+                (cluster, member) -> Verification.of(cluster.volume(member).isFull(), "a write has found no space"));
+    }
+
+    private static <C extends Cluster> InjectableFault<C> fill(
+            TargetSelector target, MemberFault.MemberAction<C> fill, MemberFault.MemberCheck<C> verifyFull) {
         return new MemberFault<>(
                 "fill-disk",
                 REQUIRED_FOR_DISK,
                 target,
                 new MemberFault.FaultProcedure<>(
-                        (cluster, member) -> cluster.volume(member).fill(),
-                        (cluster, member) ->
-                                Verification.of(cluster.volume(member).isFull(), "usable space is below 64 KiB"),
+                        fill,
+                        verifyFull,
                         (cluster, member) -> {
                             cluster.volume(member).freeSpace();
                             cluster.restart(member);
@@ -41,7 +56,7 @@ public final class DiskFaults {
                 target,
                 new MemberFault.FaultProcedure<>(
                         (cluster, member) -> cluster.volume(member).freeze(),
-                        (cluster, member) -> Verification.verified("fsfreeze -f accepted"),
+                        (cluster, member) -> Verification.verified("the kernel has frozen its file system"),
                         (cluster, member) -> {
                             cluster.volume(member).thaw();
                             cluster.restart(member);

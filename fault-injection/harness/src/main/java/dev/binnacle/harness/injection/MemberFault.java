@@ -6,7 +6,9 @@ import dev.binnacle.harness.host.Capability;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Applies the same procedure to each of the selected members. */
 public final class MemberFault<C extends Cluster> implements InjectableFault<C> {
@@ -29,6 +31,7 @@ public final class MemberFault<C extends Cluster> implements InjectableFault<C> 
     private final TargetSelector target;
     private final FaultProcedure<C> procedure;
     private final boolean isSimultaneous;
+    private @Nullable MemberCheck<C> effect;
     private List<String> affected = List.of();
 
     private MemberFault(
@@ -58,6 +61,12 @@ public final class MemberFault<C extends Cluster> implements InjectableFault<C> 
     public static <C extends Cluster> MemberFault<C> simultaneous(
             String name, Set<Capability> requiredCapabilities, TargetSelector target, FaultProcedure<C> procedure) {
         return new MemberFault<>(name, requiredCapabilities, target, procedure, true);
+    }
+
+    /** Adds the check that the active fault has met a member, and returns this fault. */
+    public MemberFault<C> withEffect(MemberCheck<C> check) {
+        effect = check;
+        return this;
     }
 
     @Override
@@ -103,6 +112,12 @@ public final class MemberFault<C extends Cluster> implements InjectableFault<C> 
     @Override
     public Verification verifyInjected(FaultContext<C> context) throws IOException {
         return verify(context, procedure.verifyInjected());
+    }
+
+    @Override
+    public Optional<Verification> verifyEffect(FaultContext<C> context) throws IOException {
+        MemberCheck<C> check = effect;
+        return check == null ? Optional.empty() : Optional.of(verify(context, check));
     }
 
     @Override

@@ -21,6 +21,11 @@ public record TargetSelector(String expression) {
         }
     }
 
+    /** Whether it selects the same members each time. */
+    public boolean isFixed() {
+        return expression.matches("all|[n0-9,]+");
+    }
+
     /** Returns at least one member. Any member replaces an unknown leader or a member that no longer exists. */
     public List<String> select(FaultContext<?> context) {
         List<String> members = new ArrayList<>(context.cluster().members());

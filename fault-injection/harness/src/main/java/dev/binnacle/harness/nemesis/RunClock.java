@@ -1,5 +1,7 @@
 package dev.binnacle.harness.nemesis;
 
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -7,6 +9,13 @@ import java.util.concurrent.locks.LockSupport;
 /** The clock of a run: monotonic, in nanoseconds since the start of the run. */
 public final class RunClock {
     private final long startNs = System.nanoTime();
+
+    private final OffsetDateTime start = OffsetDateTime.now(ZoneId.systemDefault());
+
+    /** The wall clock at the start, in the time zone of this machine, which the logs of its programs mostly use. */
+    public OffsetDateTime start() {
+        return start;
+    }
 
     public long nowNs() {
         return System.nanoTime() - startNs;

@@ -64,7 +64,8 @@ public final class ClientFilters implements ClientNetwork, AutoCloseable {
     }
 
     private void replace(String member, @Nullable LinkImpairment impairment) throws IOException {
-        if (impairment != null && !(impairment instanceof LinkImpairment.Cut)) {
+        if (impairment != null
+                && !(impairment instanceof LinkImpairment.Cut || impairment instanceof LinkImpairment.Loss)) {
             daemons.put(member, PacketDaemon.start(namespaces.commandPrefix(member), QUEUE, impairment));
         }
         countsOfReplacedRules.put(member, countImpairedClientPackets(member));
@@ -84,6 +85,7 @@ public final class ClientFilters implements ClientNetwork, AutoCloseable {
         String resets = counted + " -m mark --mark " + PacketDaemon.OWN_MARK + " -j RETURN\n-A CLIENTS -p tcp";
         return switch (impairment) {
             case LinkImpairment.Cut _ -> counted + " -j DROP\n";
+            case LinkImpairment.Loss loss -> counted + " " + loss.asMatchAndTarget();
             case LinkImpairment.Reset _ -> resets + queue;
             case LinkImpairment.LoseAnswers _ -> resets + " -m conntrack --ctdir REPLY" + queue;
             default -> counted + queue;

@@ -1,6 +1,7 @@
 package dev.binnacle.harness.network;
 
 import dev.binnacle.harness.host.Capability;
+import java.util.Locale;
 
 /** An impairment of a link. */
 public sealed interface LinkImpairment {
@@ -57,6 +58,11 @@ public sealed interface LinkImpairment {
 
     /** @param probability that a packet is dropped, between 0 and 1 */
     record Loss(double probability) implements LinkImpairment {
+        /** The end of a rule of iptables. */
+        String asMatchAndTarget() {
+            return String.format(Locale.ROOT, "-m statistic --mode random --probability %.3f -j DROP\n", probability);
+        }
+
         @Override
         public Capability requiredCapability() {
             return Capability.LOSS;

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +29,7 @@ public final class NetnsNetwork implements MemberNetwork, AutoCloseable {
     private static final Pattern COUNTER =
             Pattern.compile("^\\[(\\d+):\\d+\\] -A LINKS .*--comment \"?([\\w>-]+)\"?.*$", Pattern.MULTILINE);
 
-    /** Begins the comment of a rule that only counts the members' own packets. */
+    /** Begins the comment of a rule that counts only the members' own packets. */
     private static final String TRAFFIC = "traffic_";
 
     /** The local and the remote port in a line of {@code ss}. */
@@ -118,8 +117,10 @@ public final class NetnsNetwork implements MemberNetwork, AutoCloseable {
         for (Map.Entry<Link, LinkImpairment> each : impairments.entrySet()) {
             for (String address : namespaces.addresses(each.getKey().from())) {
                 String head = "-A LINKS -s " + address + " -m comment --comment ";
-                rules.append(head + TRAFFIC + each.getKey() + " -p tcp\n");
-                rules.append(head + TRAFFIC + each.getKey() + " -p udp ! --dport " + PROBE_PORT + "\n");
+                // Of the members' packets, a loss meets only those that it drops.
+                String end = each.getValue() instanceof LinkImpairment.Loss loss ? loss.asMatchAndTarget() : "\n";
+                rules.append(head + TRAFFIC + each.getKey() + " -p tcp " + end);
+                rules.append(head + TRAFFIC + each.getKey() + " -p udp ! --dport " + PROBE_PORT + " " + end);
                 rules.append(rule(head + each.getKey() + " ", each.getKey(), each.getValue()));
             }
         }
@@ -182,12 +183,7 @@ public final class NetnsNetwork implements MemberNetwork, AutoCloseable {
             case LinkImpairment.DropLarge limit ->
                 head + "-m length ! --length 0:" + limit.sizeBytesMax() + " -j DROP\n";
             case LinkImpairment.HangConnections _ -> hangingRules(head, link);
-            case LinkImpairment.Loss loss ->
-                head
-                        + String.format(
-                                Locale.ROOT,
-                                "-m statistic --mode random --probability %.3f -j DROP\n",
-                                loss.probability());
+            case LinkImpairment.Loss _ -> head + "-p udp --dport " + PROBE_PORT + " -j DROP\n";
             case LinkImpairment.Delay _, LinkImpairment.Bandwidth _, LinkImpairment.PacketErrors _ ->
                 head + "-m mark ! --mark " + PacketDaemon.OWN_MARK + " -j NFQUEUE --queue-num "
                         + queueOf(link, impairment) + " --queue-bypass\n";

@@ -20,22 +20,32 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A proxy in front of a port of a member. Each direction of a connection is a link that can be cut, reset,
- * delayed or slowed down. The data on a cut link is delivered after healing, as TCP's retransmissions would do.
+ * delayed or slowed down. The data on a cut link is delivered after healing, and a packet that is lost after a timeout,
+ * as TCP's retransmissions would do.
  */
 public final class TcpProxy implements AutoCloseable {
     private static final long POLL_INTERVAL_MS = 5;
     private static final int BACKLOG = 100;
+
+    /** As in Linux, the timeout doubles while the same packet is lost. */
+    private static final long RETRANSMISSION_NS_MIN = 200_000_000L;
+
+    private static final long RETRANSMISSION_NS_MAX = 120_000_000_000L;
 
     /** Tells from which member a connection comes. */
     public interface Callers {
         Optional<String> memberOf(Socket caller) throws IOException;
     }
 
+    /** Until when a link of limited bandwidth is busy with what all its connections have sent. */
+    private record Backlog(LinkImpairment limit, long endNs) {}
+
     private final String member;
     private final Callers callers;
     private final Function<Link, @Nullable LinkImpairment> impairments;
-    private final Random random; // for the jitter of delays, and for lost answers
+    private final Random random; // for the jitter of delays, and for lost packets and answers
     private final Map<Link, Long> impairedCounts = new ConcurrentHashMap<>();
+    private final Map<Link, Backlog> backlogs = new ConcurrentHashMap<>();
     private final LongAdder requestCount = new LongAdder();
     private final Optional<MirroredListener> mirror;
     private final TcpRelay relay;
@@ -144,7 +154,8 @@ public final class TcpProxy implements AutoCloseable {
                 }
                 return !isLost;
             }
-            if (impairment != null && !(impairment instanceof LinkImpairment.Cut)) {
+            if (impairment != null
+                    && !(impairment instanceof LinkImpairment.Cut || impairment instanceof LinkImpairment.Loss)) {
                 count(link);
             }
             while (isHanging.getAsBoolean()
@@ -174,8 +185,8 @@ public final class TcpProxy implements AutoCloseable {
                 waitUntil(dueNs
                         + (long) ((random.nextDouble() * 2 - 1) * TimeUnit.MILLISECONDS.toNanos(delay.jitterMs())));
             }
-            case LinkImpairment.Bandwidth(var bytesPerSecond) ->
-                waitUntil(System.nanoTime() + TimeUnit.SECONDS.toNanos(sizeBytes) / bytesPerSecond);
+            case LinkImpairment.Bandwidth limit -> holdUntil(enqueue(link, limit, sizeBytes), link, limit);
+            case LinkImpairment.Loss loss -> retransmit(link, loss);
             case null -> {}
             case LinkImpairment.Reset _ -> {
                 return false;
@@ -184,10 +195,40 @@ public final class TcpProxy implements AutoCloseable {
                     LinkImpairment.DropLarge _,
                     LinkImpairment.HangConnections _,
                     LinkImpairment.LoseAnswers _,
-                    LinkImpairment.Loss _,
                     LinkImpairment.PacketErrors _ -> {}
         }
         return true;
+    }
+
+    /** Returns when the data will have passed. */
+    @SuppressWarnings("ReferenceEquality") // each fault has an impairment of its own
+    private long enqueue(Link link, LinkImpairment.Bandwidth limit, int sizeBytes) {
+        long nowNs = System.nanoTime();
+        long lengthNs = TimeUnit.SECONDS.toNanos(sizeBytes) / limit.bytesPerSecond();
+        return backlogs.merge(
+                        link,
+                        new Backlog(limit, nowNs + lengthNs),
+                        (before, alone) -> before.limit() == limit && before.endNs() - nowNs > 0
+                                ? new Backlog(limit, before.endNs() + lengthNs)
+                                : alone)
+                .endNs();
+    }
+
+    private void retransmit(Link link, LinkImpairment.Loss loss) throws InterruptedException {
+        long timeoutNs = RETRANSMISSION_NS_MIN;
+        while (loss.equals(impairments.apply(link)) && random.nextDouble() < loss.probability()) {
+            count(link);
+            holdUntil(System.nanoTime() + timeoutNs, link, loss);
+            timeoutNs = Math.min(2 * timeoutNs, RETRANSMISSION_NS_MAX);
+        }
+    }
+
+    /** The end of the impairment ends the wait. */
+    private void holdUntil(long dueNs, Link link, LinkImpairment impairment) throws InterruptedException {
+        while (dueNs - System.nanoTime() > 0 && impairment.equals(impairments.apply(link))) {
+            TimeUnit.NANOSECONDS.sleep(
+                    Math.min(dueNs - System.nanoTime(), TimeUnit.MILLISECONDS.toNanos(POLL_INTERVAL_MS)));
+        }
     }
 
     /** Unlike a sleep, this does not round up to milliseconds. */

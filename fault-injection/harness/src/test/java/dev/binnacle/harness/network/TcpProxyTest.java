@@ -138,6 +138,45 @@ class TcpProxyTest {
     }
 
     @Test
+    void a_lost_packet_is_counted_and_arrives_when_the_loss_ends() throws IOException {
+        impairments.put(REQUEST_LINK, new LinkImpairment.Loss(1));
+        caller.getOutputStream().write(7);
+        called.setSoTimeout(SHORT_TIMEOUT_MS);
+        assertThatThrownBy(() -> called.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
+        while (proxy.countImpairedPackets(REQUEST_LINK) == 0) {
+            Thread.onSpinWait();
+        }
+
+        impairments.clear();
+
+        called.setSoTimeout(0);
+        assertThat(called.getInputStream().read()).isEqualTo(7);
+    }
+
+    @Test
+    void a_packet_that_is_not_lost_is_no_evidence_of_a_loss() throws IOException {
+        impairments.put(REQUEST_LINK, new LinkImpairment.Loss(0));
+
+        caller.getOutputStream().write(7);
+
+        assertThat(called.getInputStream().read()).isEqualTo(7);
+        assertThat(proxy.countImpairedPackets(REQUEST_LINK)).isZero();
+    }
+
+    @Test
+    void a_limit_of_the_bandwidth_holds_data_no_longer_than_it_lasts() throws IOException {
+        impairments.put(REQUEST_LINK, new LinkImpairment.Bandwidth(1));
+        caller.getOutputStream().write(new byte[10_000]);
+        called.setSoTimeout(SHORT_TIMEOUT_MS);
+        assertThatThrownBy(() -> called.getInputStream().read()).isInstanceOf(SocketTimeoutException.class);
+
+        impairments.clear();
+
+        called.setSoTimeout(0);
+        assertThat(called.getInputStream().readNBytes(10_000)).hasSize(10_000);
+    }
+
+    @Test
     void a_link_that_drops_large_packets_passes_small_ones() throws IOException {
         impairments.put(REQUEST_LINK, new LinkImpairment.DropLarge(100));
 

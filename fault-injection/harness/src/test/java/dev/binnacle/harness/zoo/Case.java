@@ -1,6 +1,7 @@
 package dev.binnacle.harness.zoo;
 
 import dev.binnacle.harness.Fault;
+import dev.binnacle.harness.Node;
 import dev.binnacle.harness.host.Capability;
 import dev.binnacle.harness.host.HostCapabilities;
 import dev.binnacle.harness.network.ClientFilters;
@@ -37,7 +38,14 @@ record Case(List<Enum<?>> traits, long seed) {
         JVM,
         COMMANDS,
         /** Like {@link #COMMANDS} on a machine that allows no network namespaces. */
-        COMMANDS_AS_ROOT
+        COMMANDS_AS_ROOT,
+        CONTAINERS;
+
+        static final int CLIENT_PORT_OF_A_CONTAINER = 7_000;
+
+        int clientPortOf(Node node) {
+            return this == CONTAINERS ? node.port(CLIENT_PORT_OF_A_CONTAINER) : node.port("client");
+        }
     }
 
     /** Whether the test says which node leads. */
@@ -84,9 +92,11 @@ record Case(List<Enum<?>> traits, long seed) {
             SecondFault.class);
 
     private static final class Machine {
+        static final Set<Capability> LACKS =
+                HostCapabilities.missingCapabilities().keySet();
         static final boolean FILTERS_PACKETS =
                 SharedLoopback.unavailableReason().isEmpty()
-                        && !HostCapabilities.missingCapabilities().containsKey(Capability.DELAYS)
+                        && !LACKS.contains(Capability.DELAYS)
                         && ClientFilters.unavailableReason().isEmpty();
     }
 
@@ -116,10 +126,20 @@ record Case(List<Enum<?>> traits, long seed) {
         return get(Scenario.class).hits == what || get(SecondFault.class).hits == what;
     }
 
-    /** A restart can surely beat only a slow failover. */
+    /** Whether packet filters, and not relays, impair the links. */
+    boolean filtersLinks() {
+        return has(Place.CONTAINERS) || (has(Place.COMMANDS_AS_ROOT) && Machine.FILTERS_PACKETS);
+    }
+
+    /**
+     * A restart can surely beat only a slow failover. In the JVM, a write that hangs would hold up the virtual threads of
+     * other cases.
+     */
     boolean isPossible() {
         boolean needsLeader = has(Scenario.LASTING_SPLIT) || has(Scenario.QUICK_RESTART);
-        return !(has(Place.JVM) && hits(Scenario.Hits.COMMANDS))
+        boolean needsProcesses = hits(Scenario.Hits.COMMANDS) || has(Scenario.FROZEN_DISK) || has(Scenario.SLOW_DISK);
+        return !(has(Place.JVM) && needsProcesses)
+                && !((has(Place.JVM) || has(Place.CONTAINERS)) && hits(Scenario.Hits.CLOCKS))
                 && !(needsLeader && has(Leader.UNKNOWN_LEADER))
                 && !(has(Scenario.QUICK_RESTART) && !has(Pace.SLOW_FAILOVER));
     }
@@ -132,10 +152,13 @@ record Case(List<Enum<?>> traits, long seed) {
     /** Whether the test does what the manual asks for such nodes in this place. */
     boolean followsTheManual() {
         boolean learnsOwnPorts = has(Addresses.OWN_PORTS)
-                && (hits(Scenario.Hits.LINKS)
+                && ((hits(Scenario.Hits.LINKS) && !has(Place.CONTAINERS))
                         || (hits(Scenario.Hits.CLIENTS) && has(Client.Routing.ASKS_FOR_ADDRESSES)));
         boolean looksLikeAClient = has(Addresses.SECOND_PORT) && hits(Scenario.Hits.LINKS) && has(Place.JVM);
+        boolean isRefused = (hits(Scenario.Hits.DISKS) && Machine.LACKS.contains(Capability.DISKS))
+                || (hits(Scenario.Hits.CLOCKS) && Machine.LACKS.contains(Capability.CLOCKS));
         return waitsForFailover()
+                && !isRefused
                 && !looksLikeAClient
                 && (!learnsOwnPorts || (has(Place.COMMANDS_AS_ROOT) && Machine.FILTERS_PACKETS));
     }

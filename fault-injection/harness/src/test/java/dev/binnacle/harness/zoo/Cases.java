@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Draws cases from a seed. */
@@ -26,12 +27,23 @@ final class Cases {
                 .filter(Case::isPossible);
     }
 
-    /** Each possible pair of traits, once in a correct system and once in a defective one. */
+    /** Each possible pair of traits outside containers, once in a correct system and once in a defective one. */
     static List<Case> allPairs(long seed) {
-        Set<List<Enum<?>>> missing = possiblePairs();
+        return covering(seed, each -> !each.has(Case.Place.CONTAINERS), _ -> true);
+    }
+
+    /** Each trait in containers, likewise. */
+    static List<Case> inContainers(long seed) {
+        return covering(seed, each -> each.has(Case.Place.CONTAINERS), pair -> pair.contains(Case.Place.CONTAINERS));
+    }
+
+    private static List<Case> covering(long seed, Predicate<Case> among, Predicate<List<Enum<?>>> isWanted) {
+        Set<List<Enum<?>>> missing = possiblePairs(among);
+        missing.removeIf(isWanted.negate());
         List<Case> cases = new ArrayList<>();
         for (long draw = seed; !missing.isEmpty(); draw++) {
             Case best = drawn(draw)
+                    .filter(among)
                     .limit(CANDIDATES)
                     .max(Comparator.comparingLong(each ->
                             pairsOf(each).stream().filter(missing::contains).count()))
@@ -43,7 +55,7 @@ final class Cases {
         return cases;
     }
 
-    static Set<List<Enum<?>>> possiblePairs() {
+    private static Set<List<Enum<?>>> possiblePairs(Predicate<Case> among) {
         Stream<List<Enum<?>>> combinations = Stream.of(List.of());
         for (Class<? extends Enum<?>> trait : Case.TRAITS) {
             combinations = combinations.flatMap(start -> Stream.of(trait.getEnumConstants())
@@ -53,7 +65,7 @@ final class Cases {
         Set<List<Enum<?>>> pairs = new HashSet<>();
         combinations
                 .map(traits -> new Case(traits, 0))
-                .filter(Case::isPossible)
+                .filter(among.and(Case::isPossible))
                 .forEach(each -> pairs.addAll(pairsOf(each)));
         return pairs;
     }

@@ -30,19 +30,24 @@ final class Client implements AutoCloseable {
         }
     }
 
+    /** What all clients of a test have in common. */
+    record Driver(Case.Place place, Routing routing, int timeoutMs, RoundTrips roundTrips) {}
+
+    private final RoundTrips roundTrips;
     private final String host;
     private final int timeoutMs;
     private final List<Integer> ports;
     private final Map<Integer, Wire> wires = new ConcurrentHashMap<>();
 
-    Client(Node node, Routing routing, int timeoutMs) throws IOException {
-        this.timeoutMs = timeoutMs;
+    Client(Node node, Driver driver) throws IOException {
+        roundTrips = driver.roundTrips();
+        timeoutMs = driver.timeoutMs();
         host = node.host();
         List<Integer> all = IntStream.range(0, Replica.COUNT)
                 .mapToObj(step -> node.nodes().get((node.number() - 1 + step) % Replica.COUNT))
-                .map(each -> each.port("client"))
+                .map(driver.place()::clientPortOf)
                 .toList();
-        ports = switch (routing) {
+        ports = switch (driver.routing()) {
             case STAYS -> all.subList(0, 1);
             case FAILS_OVER -> all;
             case ASKS_FOR_ADDRESSES -> List.of(askForThePrimary(all));
@@ -60,14 +65,17 @@ final class Client implements AutoCloseable {
         throw new Refusal("no node names the primary");
     }
 
-    static boolean isPrimary(Node node) throws IOException {
-        try (Wire wire = Wire.connect(node.host(), node.port("client"), QUESTION_TIMEOUT_MS)) {
-            return wire.call(new Packet(Kind.ARE_YOU_THE_PRIMARY, 0)).kind() == Kind.OK;
+    static boolean ask(Node node, Case.Place place, Kind question) throws IOException {
+        try (Wire wire = Wire.connect(node.host(), place.clientPortOf(node), QUESTION_TIMEOUT_MS)) {
+            return wire.call(new Packet(question, 0)).kind() == Kind.OK;
         }
     }
 
     /** After a broken connection, it repeats the request once. */
     void add(long value) throws IOException {
+        if (roundTrips.isWatching() && hasBadConnection()) {
+            return;
+        }
         try {
             call(Kind.ADD, value);
         } catch (Refusal | NoQuorum answered) {
@@ -81,8 +89,17 @@ final class Client implements AutoCloseable {
         }
     }
 
+    private boolean hasBadConnection() throws IOException {
+        try {
+            roundTrips.measure(wireTo(ports.getFirst()));
+        } catch (IOException broken) {
+            close();
+        }
+        return roundTrips.areBad();
+    }
+
     List<Integer> read() throws IOException {
-        return Facts.values(call(Kind.READ, 0).facts());
+        return Facts.untakenValues(call(Kind.READ, 0).facts());
     }
 
     private static final class NoQuorum extends IOException {}

@@ -27,7 +27,10 @@ record Packet(Kind kind, int number, BitSet facts) {
         WHERE_IS_THE_PRIMARY,
         ARE_YOU_THE_PRIMARY,
         SYNC,
+        HAVE_YOU_CAUGHT_UP,
         HEARTBEAT,
+        /** It has no answer. */
+        BEACON,
         OK,
         /** The request has had no effect. */
         REFUSED,

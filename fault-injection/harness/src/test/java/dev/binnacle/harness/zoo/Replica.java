@@ -2,9 +2,6 @@ package dev.binnacle.harness.zoo;
 
 import dev.binnacle.harness.zoo.Packet.Kind;
 import java.io.IOException;
-import java.io.RandomAccessFile;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
@@ -34,7 +31,7 @@ final class Replica {
 
     private final int index;
     private final Defect defect;
-    private final Path file;
+    private final Disk disk;
     private final BitSet facts = new BitSet();
     private final Deque<Integer> unreplicated = new ArrayDeque<>();
     private int view; // the primary is the node with this index, counted round
@@ -45,14 +42,22 @@ final class Replica {
     private boolean hasLostData;
     private boolean isClosed;
 
-    Replica(int index, Defect defect, Path directory) throws IOException {
+    /** How the start has found its file. Without one, it takes all from its peers. */
+    final Disk.Finding finding;
+
+    /** @throws IOException also if its file is corrupt */
+    Replica(int index, Defect defect, Disk disk) throws IOException {
         this.index = index;
         this.defect = defect;
-        this.file = directory.resolve("facts");
-        hasLostData = defect == Defect.EMPTY_RESTART && Files.deleteIfExists(file);
-        if (Files.exists(file)) {
-            facts.or(BitSet.valueOf(Files.readAllBytes(file)));
+        this.disk = disk;
+        hasLostData = defect == Defect.EMPTY_RESTART && disk.deleteFacts();
+        Disk.Loaded loaded = disk.load();
+        finding = loaded.finding();
+        if (finding == Disk.Finding.CORRUPT && defect != Defect.ERASES_ON_A_WRONG_CHECKSUM) {
+            throw new IOException("the file of the facts is corrupt");
         }
+        facts.or(loaded.facts());
+        disk.save(facts);
     }
 
     synchronized int primary() {
@@ -157,7 +162,7 @@ final class Replica {
     private void merge(Packet peerState) throws IOException {
         BitSet before = (BitSet) facts.clone();
         if (peerState.number() > view && !(defect == Defect.NO_STEP_DOWN && primary() == index)) {
-            if (defect == Defect.TWO_PRIMARIES && primary() == index) {
+            if (defect.dropsWhatADeposedPrimaryHas() && primary() == index) {
                 facts.clear();
             }
             unreplicated.clear();
@@ -165,7 +170,7 @@ final class Replica {
             silentBeats = 0;
         }
         hasLostData &= primary() == index;
-        if (!hasLostData && (peerState.number() == view || defect != Defect.TWO_PRIMARIES)) {
+        if (!hasLostData && (peerState.number() == view || !defect.dropsWhatADeposedPrimaryHas())) {
             facts.or(peerState.facts());
         }
         if (!facts.equals(before)) {
@@ -194,10 +199,14 @@ final class Replica {
                     .limit(UNSYNCED_COUNT)
                     .forEach(value -> saved.clear(Facts.added(value)));
         }
-        // A file that only grows needs no renaming to survive a kill, and a rename would make the disk work.
-        try (RandomAccessFile out = new RandomAccessFile(file.toFile(), "rw")) {
-            out.write(saved.toByteArray());
-        }
+        disk.save(saved);
+    }
+
+    /** The peers follow it. */
+    synchronized void eraseAll() {
+        Facts.values(facts).forEach(value -> facts.set(Facts.taken(value)));
+        round++;
+        notifyAll();
     }
 
     synchronized void close() {

@@ -20,7 +20,29 @@ enum Scenario {
             Hits.LINKS,
             () -> Fault.partition("leader").at(Duration.ZERO)),
     LOST_ANSWER(Defect.RETRY_RUNS_TWICE, Calls.ADDS, Hits.CLIENTS, () -> Fault.loseAnswers("one")),
-    HANGING_NODE(Defect.RESTART_HANGS, Calls.ADDS, Hits.PROCESSES, () -> Fault.restart("n3"));
+    HANGING_NODE(Defect.RESTART_HANGS, Calls.ADDS, Hits.PROCESSES, () -> Fault.restart("n3")),
+    MUTE_NODE(Defect.ERASES_IF_UNHEARD, Hits.LINKS, () -> Fault.blockOutbound("one")),
+    DEAF_NODE(Defect.ERASES_BESIDE_A_DEAF_PEER, Hits.LINKS, () -> Fault.blockInbound("one")),
+    BRIDGE(Defect.ERASES_BEHIND_A_BRIDGE, Hits.LINKS, () -> Fault.bridge("one")),
+    RING(Defect.ERASES_IN_A_RING, Hits.LINKS, Fault::ring),
+    /** {@link Trial} lets a kill overlap with it. */
+    OVERLAP(Defect.ERASES_AFTER_TWO_FAILURES, Hits.LINKS, () -> forLong(Fault.partition("n2"))),
+    LOSSY_LINKS(Defect.ERASES_IF_ANSWERS_STALL, Hits.LINKS, () -> forLong(Fault.dropPackets("all", 20))),
+    NARROW_LINKS(Defect.ERASES_IF_LARGE_REQUESTS_ARE_SLOW, Hits.LINKS, () -> forLong(Fault.throttle("all", 5_000))),
+    LOSSY_CLIENTS(
+            Defect.DRIVER_DROPS_IF_ANSWERS_STALL, Hits.CLIENTS, () -> forLong(Fault.dropClientPackets("all", 20))),
+    NARROW_CLIENTS(
+            Defect.DRIVER_DROPS_IF_LARGE_REQUESTS_ARE_SLOW,
+            Hits.CLIENTS,
+            () -> forLong(Fault.throttleClients("all", 5_000))),
+    WIPE(Defect.ERASES_WITHOUT_ITS_FILE, Hits.FILES, () -> Fault.wipe("one")),
+    FLIPPED_BIT(Defect.ERASES_ON_A_WRONG_CHECKSUM, Hits.FILES, () -> Fault.flipBit("one", "fact*")),
+    SHORT_FILE(Defect.ERASES_ON_A_SHORT_FILE, Hits.FILES, () -> Fault.truncate("one", "fact*")),
+    FULL_DISK(Defect.ERASES_ON_A_FULL_DISK, Hits.DISKS, () -> Fault.fillDisk("one")),
+    FROZEN_DISK(Defect.ERASES_IF_A_WRITE_HANGS, Hits.DISKS, () -> Fault.freezeDisk("one")),
+    SLOW_DISK(Defect.ERASES_IF_WRITES_STALL, Hits.DISKS, () -> forLong(Fault.slowDisk("all"))),
+    SHIFTED_CLOCK(Defect.ERASES_IF_THE_CLOCK_JUMPS, Hits.CLOCKS, () -> Fault.shiftClock("one", Duration.ofHours(1))),
+    FAST_CLOCK(Defect.ERASES_IF_THE_CLOCK_RUNS_FAST, Hits.CLOCKS, () -> Fault.driftClock("one", 3));
 
     enum Calls {
         ADDS,
@@ -34,7 +56,10 @@ enum Scenario {
         PROCESSES,
         COMMANDS,
         LINKS,
-        CLIENTS
+        CLIENTS,
+        FILES,
+        DISKS,
+        CLOCKS
     }
 
     final Defect defect;
@@ -43,6 +68,15 @@ enum Scenario {
 
     @SuppressWarnings("ImmutableEnumChecker") // it has no state
     final Supplier<Fault> fault;
+
+    /** Nothing tells the harness how long a node takes to misread a fault that only slows it. */
+    static Fault forLong(Fault fault) {
+        return fault.lasting(Duration.ofSeconds(10));
+    }
+
+    Scenario(Defect defect, Hits hits, Supplier<Fault> fault) {
+        this(defect, Calls.ADDS, hits, fault);
+    }
 
     Scenario(Defect defect, Calls calls, Hits hits, Supplier<Fault> fault) {
         this.defect = defect;

@@ -3,10 +3,16 @@ package dev.binnacle.harness.zoo;
 import dev.binnacle.harness.zoo.Packet.Kind;
 import dev.binnacle.harness.zoo.Packet.Wire;
 import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -16,9 +22,25 @@ import java.util.stream.Stream;
 /** A node of the zoo with its ports and threads, in the test's JVM or as a command. It knows nothing of the harness. */
 final class Server implements AutoCloseable {
     private static final long BEAT_MS = 400;
-    private static final String HOST = "127.0.0.1";
     private static final int BACKLOG = 100;
     private static final int PEER_TIMEOUT_MS = 2_000;
+
+    /** How the nodes reach each other. Under packet filters, only datagrams pass a link that works in one direction. */
+    enum Network {
+        LOOPBACK,
+        LOOPBACK_WITH_DATAGRAMS,
+        HOSTS_WITH_DATAGRAMS;
+
+        String hostOf(int index) {
+            return this == HOSTS_WITH_DATAGRAMS ? "n" + (index + 1) : "127.0.0.1";
+        }
+
+        InetSocketAddress listeningAt(int port) {
+            return this == HOSTS_WITH_DATAGRAMS
+                    ? new InetSocketAddress(port)
+                    : new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        }
+    }
 
     /**
      * The lists have a port for each node.
@@ -30,6 +52,7 @@ final class Server implements AutoCloseable {
             int index,
             Defect defect,
             Path directory,
+            Network network,
             long startMs,
             int beatsToFailover,
             boolean keepsConnections,
@@ -39,7 +62,15 @@ final class Server implements AutoCloseable {
             List<Integer> announcedPorts) {
         List<String> words() {
             return Stream.concat(
-                            Stream.of(index, defect, directory, startMs, beatsToFailover, keepsConnections, clientPort),
+                            Stream.of(
+                                    index,
+                                    defect,
+                                    directory,
+                                    network,
+                                    startMs,
+                                    beatsToFailover,
+                                    keepsConnections,
+                                    clientPort),
                             Stream.of(heartbeatPorts, replicationPorts, announcedPorts)
                                     .flatMap(List::stream))
                     .map(String::valueOf)
@@ -47,15 +78,16 @@ final class Server implements AutoCloseable {
         }
 
         static Settings parse(String[] words) {
-            List<Integer> ports = Stream.of(words).skip(7).map(Integer::valueOf).toList();
+            List<Integer> ports = Stream.of(words).skip(8).map(Integer::valueOf).toList();
             return new Settings(
                     Integer.parseInt(words[0]),
                     Defect.valueOf(words[1]),
                     Path.of(words[2]),
-                    Long.parseLong(words[3]),
-                    Integer.parseInt(words[4]),
-                    Boolean.parseBoolean(words[5]),
-                    Integer.parseInt(words[6]),
+                    Network.valueOf(words[3]),
+                    Long.parseLong(words[4]),
+                    Integer.parseInt(words[5]),
+                    Boolean.parseBoolean(words[6]),
+                    Integer.parseInt(words[7]),
                     ports.subList(0, Replica.COUNT),
                     ports.subList(Replica.COUNT, 2 * Replica.COUNT),
                     ports.subList(2 * Replica.COUNT, 3 * Replica.COUNT));
@@ -68,6 +100,7 @@ final class Server implements AutoCloseable {
 
     private final Settings settings;
     private final Replica replica;
+    private final Misreading misreading;
     private final Set<AutoCloseable> sockets = ConcurrentHashMap.newKeySet();
     private final List<Thread> acceptors = new ArrayList<>();
     private volatile boolean isClosed;
@@ -75,9 +108,13 @@ final class Server implements AutoCloseable {
     /** Returns when the node listens. */
     Server(Settings settings) throws IOException, InterruptedException {
         this.settings = settings;
-        boolean isRestart = !settings.directory().resolve("started").toFile().createNewFile();
+        Path beyondFaults = settings.directory().resolveSibling("started-" + settings.index());
+        boolean isRestart = !beyondFaults.toFile().createNewFile();
         Thread.sleep(isRestart ? settings.startMs() : 0);
-        replica = new Replica(settings.index(), settings.defect(), settings.directory());
+        Disk disk = new Disk(settings.directory());
+        replica = new Replica(settings.index(), settings.defect(), disk);
+        misreading = new Misreading(
+                settings.index(), settings.defect(), disk, isRestart ? replica.finding : Disk.Finding.INTACT);
         listen(settings.heartbeatPorts().get(settings.index()));
         if (!(isRestart && settings.defect() == Defect.RESTART_HANGS)) {
             listen(settings.clientPort());
@@ -86,11 +123,22 @@ final class Server implements AutoCloseable {
             int peer = (settings.index() + step) % Replica.COUNT;
             keepCalling(peer, settings.heartbeatPorts().get(peer), this::sendHeartbeats);
             keepCalling(peer, settings.replicationPorts().get(peer), this::replicate);
+            if (settings.defect().needsBeacons() && settings.network() == Network.LOOPBACK) {
+                keepCalling(peer, settings.heartbeatPorts().get(peer), this::sendBeacons);
+            }
+        }
+        if (settings.defect().needsBeacons() && settings.network() != Network.LOOPBACK) {
+            exchangeDatagrams();
+        }
+        if (settings.defect().needsItsOwnFault()) {
+            spawn(this::misread);
         }
     }
 
     public static void main(String[] words) throws IOException, InterruptedException {
-        new Server(Settings.parse(words)).acceptors.getFirst().join();
+        Server server = new Server(Settings.parse(words));
+        System.out.println(Instant.now() + " listening");
+        server.acceptors.getFirst().join();
     }
 
     private static Thread spawn(Work work) {
@@ -104,7 +152,8 @@ final class Server implements AutoCloseable {
     }
 
     private void listen(int port) throws IOException {
-        ServerSocket listener = new ServerSocket(port, BACKLOG, InetAddress.getLoopbackAddress());
+        ServerSocket listener = new ServerSocket(
+                port, BACKLOG, settings.network().listeningAt(port).getAddress());
         sockets.add(listener);
         acceptors.add(spawn(() -> {
             while (true) {
@@ -132,10 +181,14 @@ final class Server implements AutoCloseable {
     private void serve(Wire caller) throws IOException, InterruptedException {
         while (true) {
             Packet request = caller.receive();
-            caller.send(
-                    request.kind() == Kind.WHERE_IS_THE_PRIMARY
-                            ? new Packet(Kind.OK, settings.announcedPorts().get(replica.primary()))
-                            : replica.answer(request));
+            switch (request.kind()) {
+                case BEACON -> misreading.hearing.note(request.number());
+                case HAVE_YOU_CAUGHT_UP ->
+                    caller.send(new Packet(misreading.hasCaughtUp() ? Kind.OK : Kind.REFUSED, 0));
+                case WHERE_IS_THE_PRIMARY ->
+                    caller.send(new Packet(Kind.OK, settings.announcedPorts().get(replica.primary())));
+                default -> caller.send(replica.answer(request));
+            }
         }
     }
 
@@ -147,8 +200,11 @@ final class Server implements AutoCloseable {
         spawn(() -> {
             while (!isClosed) {
                 try {
-                    use(Wire.connect(HOST, port, PEER_TIMEOUT_MS), wire -> talk.with(peer, wire));
-                } catch (IOException silent) {
+                    use(
+                            Wire.connect(settings.network().hostOf(peer), port, PEER_TIMEOUT_MS),
+                            wire -> talk.with(peer, wire));
+                } catch (IOException e) {
+                    misreading.noteFailure(peer, e);
                     Thread.sleep(BEAT_MS);
                 }
             }
@@ -159,6 +215,54 @@ final class Server implements AutoCloseable {
         while (true) {
             wire.call(new Packet(Kind.HEARTBEAT, 0));
             replica.noteAnswerOf(peer, settings.beatsToFailover());
+            misreading.noteAnswer(peer);
+            misreading.roundTrips.measure(wire);
+            Thread.sleep(BEAT_MS);
+        }
+    }
+
+    private void sendBeacons(int peer, Wire wire) throws IOException, InterruptedException {
+        while (true) {
+            wire.send(new Packet(Kind.BEACON, misreading.hearing.beacon()));
+            Thread.sleep(BEAT_MS);
+        }
+    }
+
+    private void exchangeDatagrams() throws IOException {
+        DatagramSocket socket = new DatagramSocket(
+                settings.network().listeningAt(settings.heartbeatPorts().get(settings.index())));
+        sockets.add(socket);
+        spawn(() -> {
+            while (true) {
+                DatagramPacket beacon = new DatagramPacket(new byte[1], 1);
+                socket.receive(beacon);
+                misreading.hearing.note(beacon.getData()[0]);
+            }
+        });
+        for (int step = 1; step < Replica.COUNT; step++) {
+            int peer = (settings.index() + step) % Replica.COUNT;
+            spawn(() -> sendDatagrams(peer));
+        }
+    }
+
+    private void sendDatagrams(int peer) throws IOException, InterruptedException {
+        while (!isClosed) {
+            InetSocketAddress address = new InetSocketAddress(
+                    settings.network().hostOf(peer), settings.heartbeatPorts().get(peer));
+            try (DatagramChannel channel = DatagramChannel.open()) {
+                if (!address.isUnresolved()) {
+                    channel.send(ByteBuffer.wrap(new byte[] {(byte) misreading.hearing.beacon()}), address);
+                }
+            }
+            Thread.sleep(BEAT_MS);
+        }
+    }
+
+    private void misread() throws InterruptedException {
+        while (!isClosed) {
+            if (misreading.isDue()) {
+                replica.eraseAll();
+            }
             Thread.sleep(BEAT_MS);
         }
     }
@@ -167,6 +271,7 @@ final class Server implements AutoCloseable {
         long round = replica.awaitRoundAfter(-1, 0);
         do {
             replica.confirm(round, wire.call(replica.state()));
+            misreading.noteMerge(peer);
             if (!settings.keepsConnections()) {
                 wire.close();
             }

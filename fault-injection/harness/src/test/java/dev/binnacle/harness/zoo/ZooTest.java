@@ -22,6 +22,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
@@ -53,18 +54,25 @@ class ZooTest {
                 Case.of(Seeds.fixed(1), Scenario.LOST_ANSWER, ASKS_FOR_ADDRESSES),
                 Case.of(Seeds.fixed(1), Scenario.QUICK_RESTART, DEFECTIVE, FAILS_OVER, SLOW_FAILOVER),
                 Case.of(Seeds.fixed(1), Scenario.LASTING_SPLIT, DEFECTIVE, FAILS_OVER),
-                Case.of(Seeds.fixed(1), Scenario.LOST_ANSWER, DEFECTIVE, ASKS_FOR_ADDRESSES, OWN_PORTS));
+                Case.of(Seeds.fixed(1), Scenario.LOST_ANSWER, DEFECTIVE, ASKS_FOR_ADDRESSES, OWN_PORTS),
+                Case.of(Seeds.fixed(1), Scenario.MUTE_NODE, DEFECTIVE),
+                Case.of(Seeds.fixed(1), Scenario.FLIPPED_BIT));
     }
 
     @Test
     @Tag("processes")
     void the_harness_judges_the_traps_and_a_sample_rightly() {
-        Stream<Case> quick =
-                Cases.drawn(Seeds.of(1)).filter(each -> each.has(Case.Pace.QUICK) && each.followsTheManual());
+        Stream<Case> quick = Cases.drawn(Seeds.of(1)).filter(each -> isQuick(each) && each.followsTheManual());
         List<Case> cases = Stream.concat(traps().stream(), quick.limit(DRAWN_IN_THE_SAMPLE))
                 .toList();
 
         assertThat(mistakesIn(cases, cases.size())).isEmpty();
+    }
+
+    private static boolean isQuick(Case one) {
+        return one.has(Case.Pace.QUICK)
+                && !one.has(Case.Place.CONTAINERS)
+                && !one.get(Scenario.class).defect.needsItsOwnFault();
     }
 
     @Test
@@ -74,12 +82,38 @@ class ZooTest {
                 .isEmpty();
     }
 
+    @Test
+    @Tag("exhaustive")
+    void a_defect_that_needs_its_own_fault_passes_under_kills_and_partitions() {
+        List<Trial> trials = Stream.of(Scenario.values())
+                .filter(scenario -> scenario.defect.needsItsOwnFault())
+                .map(scenario -> Trial.underPlainFaults(Case.of(Seeds.of(1), scenario, DEFECTIVE)))
+                .toList();
+
+        assertThat(mistakesOf(trials, SIDE_BY_SIDE_AT_NIGHT)).isEmpty();
+    }
+
+    @Test
+    @Tag("exhaustive")
+    @EnabledIfSystemProperty(
+            named = "binnacle.containers",
+            matches = "true",
+            disabledReason = "it needs a Docker engine")
+    void the_harness_judges_each_trait_in_containers_rightly() {
+        assertThat(mistakesIn(Cases.inContainers(Seeds.of(1)), SIDE_BY_SIDE_AT_NIGHT))
+                .isEmpty();
+    }
+
     static List<String> mistakesIn(List<Case> cases, int sideBySide) {
+        return mistakesOf(cases.stream().map(Trial::new).toList(), sideBySide);
+    }
+
+    private static List<String> mistakesOf(List<Trial> trials, int sideBySide) {
         try (ExecutorService threads = Executors.newFixedThreadPool(sideBySide)) {
-            List<CompletableFuture<Optional<String>>> trials = cases.stream()
-                    .map(each -> CompletableFuture.supplyAsync(() -> new Trial(each).run(OUTPUT), threads))
+            List<CompletableFuture<Optional<String>>> mistakes = trials.stream()
+                    .map(each -> CompletableFuture.supplyAsync(() -> each.run(OUTPUT), threads))
                     .toList();
-            return trials.stream().flatMap(trial -> trial.join().stream()).toList();
+            return mistakes.stream().flatMap(mistake -> mistake.join().stream()).toList();
         }
     }
 }
