@@ -11,62 +11,62 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Finds the command from which a connection to a relay comes. A look at the table of sockets takes milliseconds, so one
- * look serves all connections that have waited for it. Thread-safe.
+ * Finds the command from which a connection to a relay comes. On a busy machine that can take longer than a node waits,
+ * and a node that gives up calls again. So connections share their looks at the sockets, and the search among all
+ * processes is only for a socket that no known process has. Thread-safe.
  */
 final class CallerSearch {
     /** Linux writes a table in pieces, and can leave out a line if other sockets are closed in between. */
     private static final int LOOKS_MAX = 3;
 
     /** @param inodes by the local and the remote port */
-    private record Look(long beginNs, Map<List<Integer>, Long> inodes, Set<Long> ownInodes) {}
+    private record Look(Map<List<Integer>, Long> inodes, Set<Long> ownInodes, Map<Long, String> membersByInode) {}
 
-    private final Supplier<Map<Long, String>> membersByInode;
-    private Look look = new Look(System.nanoTime(), Map.of(), Set.of());
-    private Map<Long, String> members = Map.of();
-    private long membersReadNs = System.nanoTime();
+    private final SharedWork<Look> looks = new SharedWork<>("the look at the sockets", this::look);
+    private final SharedWork<Map<Long, String>> searches;
+    private volatile Map<ProcessHandle, String> knownProcesses = Map.of();
 
-    CallerSearch(Supplier<Map<Long, String>> membersByInode) {
-        this.membersByInode = membersByInode;
+    CallerSearch(Supplier<Map<ProcessHandle, String>> membersByProcess) {
+        this.searches = new SharedWork<>("the search for a caller", () -> {
+            knownProcesses = membersByProcess.get();
+            return membersByInode();
+        });
     }
 
     Optional<String> memberOf(Socket accepted) throws IOException {
         List<Integer> ports = List.of(accepted.getPort(), accepted.getLocalPort());
         for (int count = 0; count < LOOKS_MAX; count++) {
-            Look recent = lookSince(System.nanoTime());
-            Long inode = recent.inodes().get(ports);
+            Look look = looks.awaitNext();
+            Long inode = look.inodes().get(ports);
             if (inode != null) {
-                return inode == 0 || recent.ownInodes().contains(inode)
-                        ? Optional.empty()
-                        : ownerOf(inode, System.nanoTime());
+                return inode == 0 || look.ownInodes().contains(inode) ? Optional.empty() : ownerOf(inode, look);
             }
         }
         return Optional.empty();
     }
 
-    /** The looks get threads of their own, because they would hold up the other virtual threads. */
-    private synchronized Look lookSince(long askedNs) throws IOException {
-        if (look.beginNs() - askedNs < 0) {
-            look = Task.call("the search for a caller", CallerSearch::look).await(Task.LIMIT);
-        }
-        return look;
-    }
-
-    private synchronized Optional<String> ownerOf(long inode, long askedNs) throws IOException {
-        if (!members.containsKey(inode) && membersReadNs - askedNs < 0) {
-            membersReadNs = System.nanoTime();
-            members = Task.call("the search for a caller", membersByInode::get).await(Task.LIMIT);
-        }
+    private Optional<String> ownerOf(long inode, Look look) throws IOException {
+        Map<Long, String> members =
+                look.membersByInode().containsKey(inode) ? look.membersByInode() : searches.awaitNext();
         return Optional.ofNullable(members.get(inode));
     }
 
-    private static Look look() {
-        long beginNs = System.nanoTime();
+    private Look look() {
         long ownPid = ProcessHandle.current().pid();
         Map<List<Integer>, Long> inodes = new HashMap<>();
         for (SocketTable.Entry socket : SocketTable.read(ownPid, "tcp")) {
             inodes.merge(List.of(socket.localPort(), socket.remotePort()), socket.inode(), Math::max);
         }
-        return new Look(beginNs, inodes, SocketTable.inodesOf(ownPid));
+        return new Look(inodes, SocketTable.inodesOf(ownPid), membersByInode());
+    }
+
+    private Map<Long, String> membersByInode() {
+        Map<Long, String> members = new HashMap<>();
+        knownProcesses.forEach((process, member) -> {
+            if (process.isAlive()) {
+                SocketTable.inodesOf(process.pid()).forEach(inode -> members.put(inode, member));
+            }
+        });
+        return members;
     }
 }

@@ -42,7 +42,7 @@ final class CommandCluster extends LoopbackCluster {
 
     private final Call<Node, List<String>> command;
     private final boolean mayUseRoot;
-    private final CallerSearch callerSearch = new CallerSearch(this::membersByInode);
+    private final CallerSearch callerSearch = new CallerSearch(this::membersByProcess);
     private final Map<String, Started> started = new ConcurrentHashMap<>();
     private final Set<Integer> assignedPorts = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Isolation isolation;
@@ -277,6 +277,12 @@ final class CommandCluster extends LoopbackCluster {
         Set<Long> inodes = new HashSet<>();
         started(member).process().processes().forEach(process -> inodes.addAll(SocketTable.inodesOf(process.pid())));
         return inodes;
+    }
+
+    private Map<ProcessHandle, String> membersByProcess() {
+        Map<ProcessHandle, String> members = new HashMap<>();
+        started.forEach((member, running) -> running.process().processes().forEach(each -> members.put(each, member)));
+        return members;
     }
 
     private Map<Long, String> membersByInode() {

@@ -41,6 +41,7 @@ final class FaultFile {
     static String textOf(List<String> lines, long seed) {
         return "# The faults of a run with the seed " + seed
                 + ", for FaultTest.replay. You may delete and change lines.\n"
+                + "# Times count from when the system first served.\n"
                 + "# If another node leads than a line says, the two change places.\n"
                 + String.join("\n", lines) + "\n";
     }

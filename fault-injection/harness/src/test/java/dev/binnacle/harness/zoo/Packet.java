@@ -61,6 +61,10 @@ record Packet(Kind kind, int number, BitSet facts) {
             return new Wire(socket);
         }
 
+        void setTimeout(int timeoutMs) throws IOException {
+            socket.setSoTimeout(timeoutMs);
+        }
+
         Packet call(Packet request) throws IOException {
             send(request);
             return receive();

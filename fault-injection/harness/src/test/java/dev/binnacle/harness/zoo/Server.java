@@ -25,6 +25,9 @@ final class Server implements AutoCloseable {
     private static final int BACKLOG = 100;
     private static final int PEER_TIMEOUT_MS = 2_000;
 
+    /** A relay first finds out who calls, which takes seconds on a busy machine. */
+    private static final int FIRST_ANSWER_TIMEOUT_MS = 20_000;
+
     /** How the nodes reach each other. Under packet filters, only datagrams pass a link that works in one direction. */
     enum Network {
         LOOPBACK,
@@ -269,8 +272,10 @@ final class Server implements AutoCloseable {
 
     private void replicate(int peer, Wire wire) throws IOException, InterruptedException {
         long round = replica.awaitRoundAfter(-1, 0);
+        wire.setTimeout(settings.keepsConnections() ? FIRST_ANSWER_TIMEOUT_MS : PEER_TIMEOUT_MS);
         do {
             replica.confirm(round, wire.call(replica.state()));
+            wire.setTimeout(PEER_TIMEOUT_MS);
             misreading.noteMerge(peer);
             if (!settings.keepsConnections()) {
                 wire.close();

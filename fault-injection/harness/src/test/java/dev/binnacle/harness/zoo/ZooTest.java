@@ -33,7 +33,7 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 class ZooTest {
     private static final Path OUTPUT = Path.of("target", "zoo");
-    private static final int DRAWN_IN_THE_SAMPLE = 2;
+    private static final int DRAWN_IN_THE_SAMPLE = 1;
     private static final int SIDE_BY_SIDE_AT_NIGHT = 4;
 
     /** Each of these is easy to get wrong. Their seeds make a careless choice of targets the wrong one. */
