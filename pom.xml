@@ -35,6 +35,7 @@
     <module>impl/etcd</module>
     <module>impl/diagnosis</module>
     <module>impl/translation</module>
+    <module>impl/cluster</module>
     <module>spec</module>
     <module>impl/config</module>
     <module>impl/datadir</module>
@@ -255,6 +256,11 @@
       <dependency>
         <groupId>dev.binnacle</groupId>
         <artifactId>binnacle-reports</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.binnacle</groupId>
+        <artifactId>binnacle-cluster</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -46,7 +46,7 @@ final class ClusterStartup {
     private static boolean isServing(CampaignCluster cluster, String member) {
         try {
             cluster.client(member)
-                    .keyValueStub(CALL_TIMEOUT_MS)
+                    .kv(CALL_TIMEOUT_MS)
                     .range(RangeRequest.newBuilder()
                             .setKey(com.google.protobuf.ByteString.copyFromUtf8("/registry/startup"))
                             .build());
@@ -79,7 +79,7 @@ final class ClusterStartup {
         try {
             return cluster
                     .client(cluster.members().get(0))
-                    .leaseStub(CALL_TIMEOUT_MS)
+                    .lease(CALL_TIMEOUT_MS)
                     .leaseLeases(LeaseLeasesRequest.getDefaultInstance())
                     .getLeasesList()
                     .stream()

@@ -1,5 +1,6 @@
 package dev.binnacle.faults.cluster;
 
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.StatusRequest;
 import dev.binnacle.etcd.api.StatusResponse;
 import dev.binnacle.faults.client.AuthClient;
@@ -225,9 +226,9 @@ public final class CampaignCluster extends Cluster implements AutoCloseable {
     /** Returns the status of the member, or {@code null} if it does not respond within 500 ms. */
     public @Nullable StatusResponse status(String member) {
         try {
-            return client(member).maintenanceStub(STATUS_TIMEOUT_MS).status(StatusRequest.getDefaultInstance());
+            return client(member).maintenance(STATUS_TIMEOUT_MS).status(StatusRequest.getDefaultInstance());
         } catch (StatusRuntimeException e) {
-            if (AuthClient.asksForLogin(String.valueOf(e.getMessage()))) {
+            if (EtcdClient.asksForLogin(String.valueOf(e.getMessage()))) {
                 new AuthClient(client(member)).tryToLogInAsRoot(); // a workload has enabled authentication
             }
             client(member).resetConnectBackoff();

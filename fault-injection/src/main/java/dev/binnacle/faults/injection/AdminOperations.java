@@ -1,5 +1,6 @@
 package dev.binnacle.faults.injection;
 
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.etcd.api.DefragmentRequest;
 import dev.binnacle.etcd.api.MoveLeaderRequest;
@@ -49,7 +50,7 @@ final class AdminOperations {
         call(
                 leader,
                 () -> cluster.client(leader)
-                        .maintenanceStub(CALL_TIMEOUT_MS)
+                        .maintenance(CALL_TIMEOUT_MS)
                         .moveLeader(MoveLeaderRequest.newBuilder()
                                 .setTargetID(status.getHeader().getMemberId())
                                 .build()));
@@ -65,7 +66,7 @@ final class AdminOperations {
                         member,
                         () -> context.cluster()
                                 .client(member)
-                                .maintenanceStub(CALL_TIMEOUT_MS)
+                                .maintenance(CALL_TIMEOUT_MS)
                                 .defragment(DefragmentRequest.getDefaultInstance()));
             }
             return new AdminOperation.CompletedAction(members, "confirmed by each member");
@@ -142,7 +143,7 @@ final class AdminOperations {
                 other -> FaultWrites.withoutEffect(cluster.client(other), 0));
         cluster.terminate(member);
         return writes.stop().stream()
-                .filter(failure -> !AuthClient.asksForLogin(failure)) // a workload has changed the users
+                .filter(failure -> !EtcdClient.asksForLogin(failure)) // a workload has changed the users
                 .map(failure -> "a write while " + member + " stopped, through " + failure)
                 .toList();
     }

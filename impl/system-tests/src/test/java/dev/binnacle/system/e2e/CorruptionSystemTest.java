@@ -7,7 +7,7 @@ import dev.binnacle.backend.RocksBackend;
 import dev.binnacle.etcd.api.AlarmRequest;
 import dev.binnacle.etcd.api.AlarmResponse;
 import dev.binnacle.etcd.api.CompactionRequest;
-import dev.binnacle.testing.cluster.EtcdClient;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import dev.binnacle.etcd.api.PutRequest;
 import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.local.FreePort;
-import dev.binnacle.testing.cluster.EtcdClient;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.testing.server.Poll;
 import java.io.IOException;
 import java.net.InetAddress;

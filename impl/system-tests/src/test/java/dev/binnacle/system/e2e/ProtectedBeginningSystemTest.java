@@ -10,7 +10,7 @@ import dev.binnacle.etcd.api.AuthEnableRequest;
 import dev.binnacle.etcd.api.AuthRoleAddRequest;
 import dev.binnacle.etcd.api.AuthUserAddRequest;
 import dev.binnacle.etcd.api.AuthUserGrantRoleRequest;
-import dev.binnacle.testing.cluster.EtcdClient;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;
 import java.io.ByteArrayOutputStream;

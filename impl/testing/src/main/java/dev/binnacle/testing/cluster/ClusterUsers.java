@@ -1,5 +1,6 @@
 package dev.binnacle.testing.cluster;
 
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.AuthEnableRequest;
 import dev.binnacle.etcd.api.AuthGrpc;
 import dev.binnacle.etcd.api.AuthRoleAddRequest;

@@ -1,5 +1,6 @@
 package dev.binnacle.testing.cluster;
 
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.StatusResponse;
 import dev.binnacle.local.FreePort;
 import dev.binnacle.local.MemberSpec;

@@ -1,5 +1,6 @@
 package dev.binnacle.testing.cluster;
 
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.AlarmRequest;
 import dev.binnacle.etcd.api.AlarmType;
 import dev.binnacle.etcd.api.LeaseGrpc;
