@@ -1,11 +1,10 @@
 package dev.binnacle.faults.injection;
 
-import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.checker.etcd.EtcdRequest;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.DefragmentRequest;
 import dev.binnacle.etcd.api.MoveLeaderRequest;
 import dev.binnacle.etcd.api.StatusResponse;
-import dev.binnacle.faults.client.AuthClient;
 import dev.binnacle.faults.client.CallResult;
 import dev.binnacle.faults.client.ErrorClassifier;
 import dev.binnacle.faults.cluster.CampaignCluster;
@@ -117,7 +116,7 @@ final class AdminOperations {
                 cluster.restart(member);
                 completion.add(member);
                 try {
-                    awaitServing(cluster, member, RESTART_SECONDS_MAX);
+                    awaitLeaderAt(cluster, member, RESTART_SECONDS_MAX);
                 } catch (IOException e) {
                     return new AdminOperation.CompletedAction(
                             completion, "ended early: " + e.getMessage(), mustServe ? failures : null);
@@ -148,7 +147,7 @@ final class AdminOperations {
                 .toList();
     }
 
-    static void awaitServing(CampaignCluster cluster, String member, long timeoutSeconds) throws IOException {
+    static void awaitLeaderAt(CampaignCluster cluster, String member, long timeoutSeconds) throws IOException {
         long startNs = System.nanoTime();
         while (System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(timeoutSeconds)
                 && cluster.isRunning(member)

@@ -17,6 +17,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /** The users of a cluster. Each has a role of the same name. */
@@ -30,6 +31,11 @@ final class ClusterUsers {
         if (!given.isEmpty()) {
             users.putIfAbsent(ROOT, new User(ROOT, UUID.randomUUID().toString(), List.of()));
         }
+    }
+
+    /** Empty if there are no users. */
+    Optional<String> rootPassword() {
+        return Optional.ofNullable(users.get(ROOT)).map(User::password);
     }
 
     /** Returns a client that may do everything. It logs in each time, because tokens do not survive restarts. */
