@@ -1,8 +1,6 @@
 package dev.binnacle.reports.page;
 
 import dev.binnacle.cli.JUnitXml;
-import java.time.Duration;
-import java.util.stream.Stream;
 import dev.binnacle.reports.compare.MeasurementTable;
 import dev.binnacle.reports.compare.Median;
 import dev.binnacle.reports.json.JsonText;
@@ -11,22 +9,16 @@ import dev.binnacle.reports.run.FaultPlan;
 import dev.binnacle.reports.run.Metric;
 import dev.binnacle.reports.run.RunDirectory;
 import dev.binnacle.reports.run.RunSummary;
-import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.TestedSystem;
 import dev.binnacle.reports.run.TimelineSample;
 import dev.binnacle.reports.run.ValidatorResult;
-import java.io.IOException;
-import java.io.StringWriter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import javax.xml.stream.XMLOutputFactory;
-import javax.xml.stream.XMLStreamException;
-import javax.xml.stream.XMLStreamWriter;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** The result of a run for programs: JSON and JUnit XML. */
 final class MachineReadableReport {
@@ -34,7 +26,7 @@ final class MachineReadableReport {
 
     /** Returns {@code run.json} with additional data: coverage and unavailable windows, or the medians of a bench. */
     static String json(RunDirectory directory) {
-        Map<String, @Nullable Object> json = new LinkedHashMap<>(directory.run().json());
+        Map<String, Object> json = JsonText.fieldsOf(directory.run());
         json.put("format", "binnacle-report");
         if (directory.run().isBench()) {
             json.put("medians", medians(directory));
@@ -121,6 +113,7 @@ final class MachineReadableReport {
                 validator.name(),
                 Duration.ofMillis(Objects.requireNonNullElse(validator.tookMs(), 0L)),
                 outcome,
-                Stream.concat(Stream.of(validator.summary()), validator.details().stream()).toList());
+                Stream.concat(Stream.of(validator.summary()), validator.details().stream())
+                        .toList());
     }
 }
