@@ -25,7 +25,7 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-cluster</artifactId>
+      <artifactId>binnacle-local-cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>

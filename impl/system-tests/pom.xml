@@ -45,7 +45,7 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-cluster</artifactId>
+      <artifactId>binnacle-local-cluster</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

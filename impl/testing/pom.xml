@@ -81,7 +81,7 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-cluster</artifactId>
+      <artifactId>binnacle-local-cluster</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>

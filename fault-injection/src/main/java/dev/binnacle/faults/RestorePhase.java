@@ -177,8 +177,9 @@ final class RestorePhase {
     }
 
     private void saveSnapshot(String member) throws IOException {
-        Iterator<SnapshotResponse> chunks =
-                cluster.client(member).maintenance(SNAPSHOT_TIMEOUT_MS).snapshot(SnapshotRequest.getDefaultInstance());
+        Iterator<SnapshotResponse> chunks = cluster.client(member)
+                .maintenanceStub(SNAPSHOT_TIMEOUT_MS)
+                .snapshot(SnapshotRequest.getDefaultInstance());
         try (OutputStream file = Files.newOutputStream(snapshot)) {
             while (chunks.hasNext()) {
                 chunks.next().getBlob().writeTo(file);
@@ -188,7 +189,7 @@ final class RestorePhase {
 
     private boolean has(String member, ByteString key) {
         return cluster.client(member)
-                        .kv(CALL_TIMEOUT_MS)
+                        .keyValueStub(CALL_TIMEOUT_MS)
                         .range(RangeRequest.newBuilder().setKey(key).build())
                         .getCount()
                 > 0;
@@ -197,7 +198,7 @@ final class RestorePhase {
     /** Returns the revision. */
     private long put(String member, ByteString key) {
         return cluster.client(member)
-                .kv(PATIENCE_MS)
+                .keyValueStub(PATIENCE_MS)
                 .put(PutRequest.newBuilder().setKey(key).build())
                 .getHeader()
                 .getRevision();
@@ -205,7 +206,7 @@ final class RestorePhase {
 
     private HashKVResponse hash(String member, long revision) {
         return cluster.client(member)
-                .maintenance(SNAPSHOT_TIMEOUT_MS)
+                .maintenanceStub(SNAPSHOT_TIMEOUT_MS)
                 .hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
     }
 }

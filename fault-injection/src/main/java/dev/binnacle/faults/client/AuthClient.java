@@ -13,11 +13,13 @@ import dev.binnacle.etcd.api.AuthUserAddRequest;
 import dev.binnacle.etcd.api.AuthUserGetRequest;
 import dev.binnacle.etcd.api.AuthUserGrantRoleRequest;
 import dev.binnacle.etcd.api.AuthUserListRequest;
+import dev.binnacle.etcd.api.AuthenticateRequest;
 import dev.binnacle.etcd.api.Permission;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * Manages users through one connection. Each user has a role of the same name, and the name as password. All methods
@@ -34,9 +36,10 @@ public record AuthClient(MemberClient member) {
      * @return false if authentication is not enabled
      */
     public boolean logIn(String user) {
-        member.useToken("");
+        member.setToken("");
         try {
-            member.useToken(tokenOf(user));
+            var request = AuthenticateRequest.newBuilder().setName(user).setPassword(user);
+            member.setToken(stub().authenticate(request.build()).getToken());
             return true;
         } catch (StatusRuntimeException e) {
             requireRefusal(e, "authentication is not enabled");
@@ -68,6 +71,12 @@ public record AuthClient(MemberClient member) {
                 .build());
     }
 
+    /** Whether an error says that a request has no token, or one that is too old. */
+    public static boolean asksForLogin(String error) {
+        return Stream.of("user name is empty", "invalid auth token", "auth store is old")
+                .anyMatch(error::contains);
+    }
+
     /** Returns false if the member cannot log anybody in now. */
     public boolean tryToLogInAsRoot() {
         try {
@@ -80,11 +89,15 @@ public record AuthClient(MemberClient member) {
 
     /** Returns a token, and leaves that of the connection alone. */
     public String tokenOf(String user) {
-        return member.tokenOf(user, user, TIMEOUT_MS);
+        return stub().authenticate(AuthenticateRequest.newBuilder()
+                        .setName(user)
+                        .setPassword(user)
+                        .build())
+                .getToken();
     }
 
     public void useToken(String token) {
-        member.useToken(token);
+        member.setToken(token);
     }
 
     /** All users with their roles and all roles with their permissions, as this member has them. */
@@ -127,7 +140,7 @@ public record AuthClient(MemberClient member) {
     }
 
     public AuthGrpc.AuthBlockingStub stub() {
-        return member.auth(TIMEOUT_MS);
+        return member.authStub(TIMEOUT_MS);
     }
 
     private static void unlessItExists(Runnable addition) {

@@ -1,4 +1,4 @@
-/** Maps records to JSON and back, with Jackson. The reader is strict, and names the line of an error. */
+/** Strict reading of JSON with line numbers, and writing. */
 @NullMarked
 package dev.binnacle.reports.json;
 

@@ -1,6 +1,6 @@
 package dev.binnacle.reports.run;
 
-import dev.binnacle.reports.json.JsonDocument;
+import dev.binnacle.reports.json.JsonObjectReader;
 import dev.binnacle.reports.json.MalformedFileException;
 import java.util.HashSet;
 import java.util.List;
@@ -23,45 +23,42 @@ final class RunReferenceCheck {
         cases = run.activity().cases().stream().map(BenchCase::name).toList();
     }
 
-    InjectedFault fault(JsonDocument line) throws MalformedFileException {
-        InjectedFault fault = line.as(InjectedFault.class);
+    InjectedFault fault(JsonObjectReader fields) throws MalformedFileException {
+        InjectedFault fault = InjectedFault.read(fields);
         for (InjectedFault.FaultTarget target : fault.targets()) {
             for (String memberName : target.name().split(">", -1)) {
                 if (!memberName.equals("client")) {
-                    member(line, memberName);
+                    member(fields, memberName);
                 }
             }
         }
         return fault;
     }
 
-    TimelineSample sample(JsonDocument line) throws MalformedFileException {
-        TimelineSample sample = line.as(TimelineSample.class);
+    TimelineSample sample(JsonObjectReader fields) throws MalformedFileException {
+        TimelineSample sample = TimelineSample.read(fields);
         switch (sample) {
-            case TimelineSample.LeaderChange leader -> member(line, leader.member());
+            case TimelineSample.LeaderChange leader -> member(fields, leader.member());
             case TimelineSample.Throughput throughput
             when !workloads.contains(throughput.workload()) ->
-                throw line.error("run.json has no workload \"" + throughput.workload() + "\", only " + workloads);
+                throw fields.error("run.json has no workload \"" + throughput.workload() + "\", only " + workloads);
             case TimelineSample.Throughput _, TimelineSample.UnavailableWindow _ -> {}
         }
         return sample;
     }
 
-    Measurement measurement(JsonDocument line) throws MalformedFileException {
-        Measurement measurement = line.as(Measurement.class);
-        if (measurement.metrics().isEmpty()) {
-            throw line.error("\"metrics\" is empty");
-        }
+    Measurement measurement(JsonObjectReader fields) throws MalformedFileException {
+        Measurement measurement = Measurement.read(fields);
         run.environment().system(measurement.system());
         if (!cases.contains(measurement.benchCase())) {
-            throw line.error("run.json has no case \"" + measurement.benchCase() + "\", only " + cases);
+            throw fields.error("run.json has no case \"" + measurement.benchCase() + "\", only " + cases);
         }
         return measurement;
     }
 
-    private void member(JsonDocument line, @Nullable String name) throws MalformedFileException {
+    private void member(JsonObjectReader fields, @Nullable String name) throws MalformedFileException {
         if (name != null && !members.contains(name)) {
-            throw line.error("run.json has no member \"" + name + "\", only "
+            throw fields.error("run.json has no member \"" + name + "\", only "
                     + members.stream().sorted().toList());
         }
     }

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 /**
  * The library's cluster without its proxies, and with etcd's default flags. The members run in this JVM, unless a
@@ -33,20 +32,11 @@ final class TestCluster extends LocalCluster {
         super(directory, memberCount, LAUNCHER, certificates.flags(), certificates.clientContext(certificates));
     }
 
-    /** Starts all members and waits until they are ready. */
+    /** Starts all members and waits until they serve clients. */
     TestCluster start(String... moreFlags) {
-        return startAll(this::awaitReady, moreFlags);
-    }
-
-    /** Starts all members and sends them nothing, for flags with which they would refuse or log the cluster's read. */
-    TestCluster startWithoutRead(String... moreFlags) {
-        return startAll(this::awaitOpen, moreFlags);
-    }
-
-    private TestCluster startAll(Consumer<List<Integer>> wait, String... moreFlags) {
         members().forEach(member -> launch(member, moreFlags));
         try {
-            wait.accept(members());
+            awaitReady(members());
         } catch (AssertionError e) {
             close();
             throw e;
@@ -72,7 +62,7 @@ final class TestCluster extends LocalCluster {
     }
 
     int awaitLeader() {
-        return awaitLeader(this::running);
+        return awaitLeader(this::running, this::client);
     }
 
     long memberId(int member) {

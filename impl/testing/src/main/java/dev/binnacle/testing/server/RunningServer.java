@@ -1,6 +1,5 @@
 package dev.binnacle.testing.server;
 
-import dev.binnacle.cluster.RunningMember;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -8,7 +7,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /** A member from one start until its end. Thread-safe. */
-public abstract class RunningServer implements RunningMember, AutoCloseable {
+public abstract class RunningServer implements AutoCloseable {
     private static final String READY = "ready to serve client requests";
     private static final int LOG_LENGTH_MAX = 1_000_000;
     private static final long TIMEOUT_S = 90;
@@ -44,17 +43,11 @@ public abstract class RunningServer implements RunningMember, AutoCloseable {
         }
     }
 
-    @Override
-    public final String recentLog() {
-        return log();
-    }
-
-    @Override
     public final boolean isAlive() {
         return !exitCode.isDone();
     }
 
-    /** Waits until it logs that it accepts calls. A learner does that too, and a member without a majority may. */
+    /** Waits until it serves clients. */
     public final RunningServer awaitReady() {
         await(ready, "is not ready");
         assertRunning();
@@ -78,7 +71,7 @@ public abstract class RunningServer implements RunningMember, AutoCloseable {
         }
     }
 
-    @Override
+    /** Ends it at once, and waits for that. */
     public final void kill() {
         if (isAlive()) {
             signalEnd(false);

@@ -50,7 +50,9 @@ final class ClusterCases {
 
     private static void resume(Members members) throws Exception {
         members.signal("CONT", 0, 1, 2);
-        members.awaitServing(members.members());
+        for (int member = 0; member < 3; member++) {
+            members.awaitServing(member);
+        }
     }
 
     /** With authentication, because a restart also ends the member's tokens. */

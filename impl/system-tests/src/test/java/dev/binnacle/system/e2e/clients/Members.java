@@ -1,26 +1,29 @@
 package dev.binnacle.system.e2e.clients;
 
-import dev.binnacle.cluster.EtcdClient;
-import dev.binnacle.cluster.MemberCluster;
-import dev.binnacle.cluster.MemberProcess;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.binnacle.etcd.api.AuthGrpc;
+import dev.binnacle.etcd.api.MaintenanceGrpc;
+import dev.binnacle.etcd.api.StatusResponse;
 import dev.binnacle.local.Directories;
+import dev.binnacle.local.FreePort;
 import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.local.MemberSpec;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
-/** A cluster of one kind. Its members have the user root, whose password is its name. */
-final class Members extends MemberCluster<MemberProcess, EtcdClient> {
+/** The processes of one cluster. */
+final class Members implements AutoCloseable {
     /** The cases of one kind share a cluster, and run one after the other. */
     enum Kind {
         /** Its heap admits more snapshots than its database does. */
@@ -57,25 +60,27 @@ final class Members extends MemberCluster<MemberProcess, EtcdClient> {
     final Kind kind;
     private final Path folder;
     private final List<String> command;
+    private final List<MemberSpec> specs = new ArrayList<>();
+    private final Map<Integer, ManagedProcess> processes = new HashMap<>();
 
     Members(Kind kind, List<String> command, Path folder) {
-        super(spec -> new EtcdClient(spec.clientAddress().getPort()));
         this.kind = kind;
         this.command = command;
         this.folder = folder;
-        useRootPassword("root");
     }
 
     /** Starts a new cluster that has the user root, but no authentication yet. */
     void found() throws Exception {
         Files.createDirectories(folder);
-        while (size() < kind.count) {
+        while (specs.size() < kind.count) {
             addSpec();
         }
-        for (int member : members()) {
+        for (int member = 0; member < kind.count; member++) {
             launch(member, command, "new");
         }
-        awaitServing(members());
+        for (int member = 0; member < kind.count; member++) {
+            awaitServing(member);
+        }
         try (PlainClient client = new PlainClient(port(0))) {
             client.call(AuthGrpc.getUserAddMethod(), PlainClient.credentialsOf("root"));
             client.call(AuthGrpc.getUserGrantRoleMethod(), "user: 'root' role: 'root'");
@@ -83,8 +88,14 @@ final class Members extends MemberCluster<MemberProcess, EtcdClient> {
     }
 
     MemberSpec addSpec() throws IOException {
-        String name = "m" + size();
-        return spec(add(MemberSpec.onFreePorts(name, folder.resolve(name), false)));
+        String name = "m" + specs.size();
+        var spec = new MemberSpec(
+                name,
+                folder.resolve(name),
+                "http://127.0.0.1:" + FreePort.next(),
+                "http://127.0.0.1:" + FreePort.next());
+        specs.add(spec);
+        return spec;
     }
 
     void start(int member) throws IOException {
@@ -92,28 +103,24 @@ final class Members extends MemberCluster<MemberProcess, EtcdClient> {
     }
 
     void launch(int member, List<String> program, String clusterState) throws IOException {
-        Map<String, String> environment =
-                Map.of("BINNACLE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Xmx" + kind.heapMib + "m");
-        start(member, (spec, cluster) -> {
-            List<String> line = new ArrayList<>(program);
-            line.addAll(spec.flags(cluster));
-            line.addAll(kind.flags);
-            line.addAll(List.of("--bcrypt-cost=4", "--initial-cluster-state=" + clusterState));
-            return new MemberProcess(ManagedProcess.start(line, environment, log(member)), log(member));
+        List<String> line = new ArrayList<>(program);
+        line.addAll(specs.get(member).flags(specs));
+        line.addAll(kind.flags);
+        line.addAll(List.of("--bcrypt-cost=4", "--initial-cluster-state=" + clusterState));
+        String options = "-XX:TieredStopAtLevel=1 -Xmx" + kind.heapMib + "m";
+        processes.put(member, ManagedProcess.start(line, Map.of("BINNACLE_JAVA_OPTS", options), log(member)));
+    }
+
+    /** Asks for {@code /health}, which needs no login. */
+    void awaitServing(int member) throws Exception {
+        Waits.until("member " + member + " serves", () -> {
+            try (Socket socket = connect(member)) {
+                socket.getOutputStream().write("GET /health HTTP/1.0\r\n\r\n".getBytes(UTF_8));
+                return new String(socket.getInputStream().readAllBytes(), UTF_8).contains("\"health\":\"true\"");
+            } catch (IOException notYet) {
+                return false;
+            }
         });
-    }
-
-    void awaitServing(int member) throws IOException {
-        awaitServing(List.of(member));
-    }
-
-    /** Leaves no connection open, because the cases count a member's connections and need room for new ones. */
-    void awaitServing(List<Integer> awaited) throws IOException {
-        try {
-            awaitReady(awaited, Waits.PATIENCE);
-        } finally {
-            awaited.forEach(this::disconnect);
-        }
     }
 
     Socket connect(int member) throws IOException {
@@ -122,12 +129,16 @@ final class Members extends MemberCluster<MemberProcess, EtcdClient> {
         return socket;
     }
 
-    int leader() throws IOException {
-        try {
-            return awaitLeader(this::running, Waits.PATIENCE);
-        } finally {
-            members().forEach(this::disconnect);
+    int leader() throws Exception {
+        for (int member = 0; member < kind.count; member++) {
+            try (PlainClient client = new PlainClient(port(member))) {
+                StatusResponse status = client.call(MaintenanceGrpc.getStatusMethod(), "");
+                if (status.getLeader() == status.getHeader().getMemberId()) {
+                    return member;
+                }
+            }
         }
+        throw new IllegalStateException("no member is the leader");
     }
 
     int after(int member) {
@@ -144,19 +155,19 @@ final class Members extends MemberCluster<MemberProcess, EtcdClient> {
     }
 
     ManagedProcess process(int member) {
-        return server(member).process();
+        return Objects.requireNonNull(processes.get(member));
     }
 
     int port(int member) {
-        return spec(member).clientAddress().getPort();
+        return Integer.parseInt(specs.get(member).clientUrls().replaceAll(".*:", ""));
     }
 
     Path dataDir(int member) {
-        return spec(member).dataDir();
+        return specs.get(member).dataDir();
     }
 
     Path log(int member) {
-        return logOf(spec(member).name());
+        return logOf(specs.get(member).name());
     }
 
     Path logOf(String name) {
@@ -164,14 +175,10 @@ final class Members extends MemberCluster<MemberProcess, EtcdClient> {
     }
 
     @Override
-    public void close() {
-        super.close();
-        try {
-            for (MemberSpec spec : specs()) {
-                Directories.delete(spec.dataDir());
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    public void close() throws IOException {
+        processes.values().forEach(ManagedProcess::kill);
+        for (MemberSpec spec : specs) {
+            Directories.delete(spec.dataDir());
         }
     }
 }
