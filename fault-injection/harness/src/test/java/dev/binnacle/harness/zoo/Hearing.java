@@ -15,9 +15,10 @@ final class Hearing {
     private final int[] silentBeats = new int[Replica.COUNT];
     private final int[] heardByPeers = new int[Replica.COUNT]; // a bit for each node
 
+    /** At first it takes all links for good, because its peers need a while to notice its start. */
     Hearing(int index) {
         this.index = index;
-        Arrays.fill(silentBeats, SILENT_BEATS_MAX + 1);
+        Arrays.fill(heardByPeers, (1 << Replica.COUNT) - 1);
     }
 
     synchronized void countBeat() {
@@ -35,7 +36,7 @@ final class Hearing {
     }
 
     private IntStream heardPeers() {
-        return IntStream.range(0, Replica.COUNT).filter(peer -> silentBeats[peer] <= SILENT_BEATS_MAX);
+        return IntStream.range(0, Replica.COUNT).filter(peer -> peer != index && silentBeats[peer] <= SILENT_BEATS_MAX);
     }
 
     private boolean hears(int peer, int node) {
