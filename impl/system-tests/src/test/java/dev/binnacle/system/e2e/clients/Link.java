@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
 /** The way from one client to one member. It counts the client's calls, and can withhold what the member sends. */
@@ -20,6 +21,7 @@ final class Link implements AutoCloseable {
     private final Optional<ManagedProcess> proxy;
     private final int port;
     private final AtomicLong attemptCount = new AtomicLong();
+    private final AtomicLong sentBytes = new AtomicLong();
     private volatile boolean isStalled;
 
     /** @param member names the member that gets the next connection */
@@ -37,8 +39,10 @@ final class Link implements AutoCloseable {
 
     private TcpRelay.Route newRoute() {
         attemptCount.incrementAndGet();
+        Consumer<byte[]> counter =
+                new CallCounter(attemptCount::incrementAndGet).andThen(bytes -> sentBytes.addAndGet(bytes.length));
         return new TcpRelay.Route(
-                new TcpRelay.Direction(new CallCounter(attemptCount::incrementAndGet), (size, readNs) -> true),
+                new TcpRelay.Direction(counter, (size, readNs) -> true),
                 new TcpRelay.Direction(bytes -> {}, (size, readNs) -> awaitFlow()));
     }
 
@@ -71,6 +75,11 @@ final class Link implements AutoCloseable {
     /** The connections and calls that the client has begun. */
     long attemptCount() {
         return attemptCount.get();
+    }
+
+    /** By the client. */
+    long sentBytes() {
+        return sentBytes.get();
     }
 
     void setStalled(boolean stalls) {

@@ -14,6 +14,7 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -24,8 +25,8 @@ final class MemoryCases {
     /** Small enough for a response that is not sent in parts, and too large for the reserve of a share. */
     private static final int VALUE_BYTES = 200_000;
 
-    /** Long enough for each client to send what its windows allow. */
-    private static final long WAITING_MS = 1_000;
+    /** Any client may send so much of a request before it has room, and its renewals take far less. */
+    private static final int BEGINNING_BYTES = 32 << 10;
 
     private MemoryCases() {}
 
@@ -45,9 +46,18 @@ final class MemoryCases {
                 socket.close();
             }
         }
-        trial.expectNoSpinning();
+        Waits.until(
+                "the share is full",
+                () -> Files.readString(trial.members.log(0)).contains("\"share\":\"requests\""));
+        Map<Link, Long> earlierBytes = trial.links().stream().collect(Collectors.toMap(link -> link, Link::sentBytes));
         var waiting = programs.call(put);
-        Thread.sleep(WAITING_MS);
+        for (var earlier : earlierBytes.entrySet()) {
+            Link link = earlier.getKey();
+            Waits.until(
+                    link.driver.client + " has begun its put",
+                    () -> link.sentBytes() >= earlier.getValue() + BEGINNING_BYTES);
+        }
+        trial.expectNoSpinning();
         close(sockets);
         waiting.expect(GOES_ON);
 
