@@ -4,7 +4,6 @@ import dev.binnacle.raft.ServerIds;
 import dev.binnacle.replication.config.Release;
 import dev.binnacle.replication.lineage.Lineage;
 import dev.binnacle.replication.storage.DataDirRecord.KnownDataDir;
-import dev.binnacle.statemachine.codec.CommandReader;
 import dev.binnacle.transport.PeerUrl;
 import java.net.URI;
 import java.nio.BufferUnderflowException;
@@ -35,10 +34,7 @@ record Introduction(
         Release release,
         Lineage lineage) {
     private static final int URL_BYTES_MAX = 400;
-    private static final int FIXED_BYTES = 2 * (Integer.BYTES + Long.BYTES + 1) + Short.BYTES + Long.BYTES + 3;
-
-    /** The previous release refuses a peer that ends before this byte. */
-    private static final byte LAST_BYTE = 1;
+    private static final int FIXED_BYTES = 2 * (Integer.BYTES + Long.BYTES + 1) + Short.BYTES + Long.BYTES + 2;
 
     long serverIdOf(long memberId) {
         return ServerIds.of(memberId, own.generation());
@@ -65,7 +61,7 @@ record Introduction(
         out.putInt(expected.generation()).putLong(expected.id()).put((byte) (hasReceiverStarted ? 1 : 0));
         out.putShort((short) url.length).put(url).putLong(restoreId);
         out.put((byte) version.length).put(version).put((byte) commit.length).put(commit);
-        return out.put(terms).put(LAST_BYTE).array();
+        return out.put(terms).array();
     }
 
     /** Returns nothing if the bytes are malformed. */
@@ -80,8 +76,7 @@ record Introduction(
             long restoreId = in.getLong();
             Release release =
                     new Release(text(in, Byte.toUnsignedInt(in.get())), text(in, Byte.toUnsignedInt(in.get())));
-            CommandReader rest = new CommandReader(bytes, in.position());
-            return Lineage.read(rest)
+            return Lineage.decode(bytes, in.position())
                     .map(lineage ->
                             new Introduction(own, isNew, expected, hasStarted, url, restoreId, release, lineage));
         } catch (BufferUnderflowException e) {

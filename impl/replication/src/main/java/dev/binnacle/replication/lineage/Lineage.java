@@ -183,11 +183,7 @@ public record Lineage(List<TermSpan> spans, long commitIndex) {
 
     /** Returns nothing if the bytes end at {@code offset}, or are malformed. */
     public static Optional<Lineage> decode(byte[] bytes, int offset) {
-        return read(new CommandReader(bytes, Math.min(offset, bytes.length)));
-    }
-
-    /** As {@link #decode}. The reader then stands behind the lineage. */
-    public static Optional<Lineage> read(CommandReader in) {
+        CommandReader in = new CommandReader(bytes, Math.min(offset, bytes.length));
         if (in.isAtEnd()) {
             return Optional.empty();
         }

@@ -39,12 +39,12 @@ public final class PeerRpcCodec {
             new Codec<>(PeerRpcCodec::encode, bytes -> decodeClusterMembers(ByteBuffer.wrap(bytes)));
 
     /**
-     * Needs no member id, so that a new member can send it. The request is the byte 2 if the asker can read the flags
-     * of the sender, and 1 from the previous release. In the reply, -1 (4), the restore id of the cluster (8) and the
-     * {@link Sender} follow the members. Its flags, if there are any, come first: -2 (4), their length (4), their text.
+     * Needs no member id, so that a new member can send it. The request is always the byte 2. In the reply, -1 (4), the
+     * restore id of the cluster (8) and the {@link Sender} follow the members. The sender's flags, if there are any,
+     * come first: -2 (4), their length (4), their text.
      */
-    public static final PeerRequest<Boolean, ClusterMembers> MEMBERS = new PeerRequest<>(
-            4, new Codec<>(flags -> new byte[] {(byte) (flags ? 2 : 1)}, bytes -> bytes[0] > 1), CLUSTER_MEMBERS);
+    public static final PeerRequest<Boolean, ClusterMembers> MEMBERS =
+            new PeerRequest<>(4, new Codec<>(nothing -> new byte[] {2}, bytes -> true), CLUSTER_MEMBERS);
 
     /**
      * The id of a member that has lost its data, and whether another member knows that it has run → its new generation

@@ -23,17 +23,10 @@ public record WaitingMemberHandler(Supplier<ClusterMembers> answer, Consumer<byt
     @Override
     public void onRequest(long fromMemberId, int method, byte[] body, Responder responder) {
         if (method == PeerRpcCodec.MEMBERS.method()) {
-            PeerRpcCodec.MEMBERS.serve(body, (withFlags, callback) -> callback.succeed(reply(withFlags)), responder);
+            PeerRpcCodec.MEMBERS.serve(body, (nothing, callback) -> callback.succeed(answer.get()), responder);
         } else {
             responder.refuse("this member is still starting");
         }
-    }
-
-    private ClusterMembers reply(boolean withFlags) {
-        ClusterMembers whole = answer.get();
-        Sender own = whole.sender();
-        Sender plain = new Sender(own.memberId(), own.plan(), own.dataDirs(), own.position());
-        return withFlags ? whole : new ClusterMembers(whole.clusterId(), whole.members(), whole.restoreId(), plain);
     }
 
     @Override

@@ -43,8 +43,7 @@ class PeerRpcCodecTest {
     }
 
     @Test
-    void a_request_for_the_members_from_the_previous_release_asks_for_no_flags() {
-        assertEncoding(PeerRpcCodec.MEMBERS.request(), false, "01");
+    void a_request_for_the_members_is_the_byte_that_the_previous_release_answers_with_its_flags() {
         assertEncoding(PeerRpcCodec.MEMBERS.request(), true, "02");
     }
 

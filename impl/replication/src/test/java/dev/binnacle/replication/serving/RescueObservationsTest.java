@@ -121,9 +121,8 @@ class RescueObservationsTest {
                 .contains("that one has --initial-restore=member:m1@1970-01-01T00:00:07Z");
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, false", "2, true"})
-    void only_a_release_that_asks_for_the_flags_gets_them(byte request, boolean hasFlags) throws StartException {
+    @Test
+    void a_waiting_member_tells_its_peers_its_flags() throws StartException {
         List<byte[]> replies = new ArrayList<>();
         Responder responder = new Responder() {
             @Override
@@ -137,9 +136,9 @@ class RescueObservationsTest {
 
         ClusterMembers answer = decide(new Settings(), 0).answerToPeers();
         new WaitingMemberHandler(() -> answer, new Callers())
-                .onRequest(0, PeerRpcCodec.MEMBERS.method(), new byte[] {request}, responder);
+                .onRequest(0, PeerRpcCodec.MEMBERS.method(), new byte[] {2}, responder);
 
         ClusterMembers reply = PeerRpcCodec.MEMBERS.reply().decoder().apply(replies.getFirst());
-        assertThat(reply.sender().flags().contains("member:m1@")).isEqualTo(hasFlags);
+        assertThat(reply.sender().flags()).contains("member:m1@");
     }
 }
