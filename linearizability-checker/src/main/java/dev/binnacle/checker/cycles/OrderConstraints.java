@@ -4,6 +4,7 @@ import dev.binnacle.checker.model.MicroOperation;
 import dev.binnacle.checker.search.Budget;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -149,14 +150,32 @@ final class OrderConstraints {
         return order.position(edge.source) < order.position(edge.target);
     }
 
-    /** Returns clauses that the order violates. If there is none, the order shows that the model holds. */
-    List<Clause> violated(Budget budget) {
+    Collection<Versions> keys() {
+        return observations.keys();
+    }
+
+    /** Returns the keys of the transactions in these clauses, whose repair is most likely to violate other clauses. */
+    Collection<Versions> keysNear(List<Clause> clauses) {
+        if (isolation == Isolation.CAUSAL) {
+            return keys(); // its paths cost as much for one key as for all
+        }
+        return clauses.stream()
+                .flatMap(clause -> clause.transactions().stream())
+                .filter(transaction -> transaction != Versions.INITIAL)
+                .flatMap(transaction -> observations.transactions.get(transaction).steps().stream())
+                .map(step -> observations.versions(step.key()))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns clauses that the order violates. If all keys have none, the order shows that the model holds. */
+    List<Clause> violated(Collection<Versions> keys, Budget budget) {
         List<Clause> clauses = new ArrayList<>();
         if (!isolation.needsSearch()) {
             return clauses;
         }
         Map<Versions, int[]> writersOf = new LinkedHashMap<>();
-        observations.keys().forEach(versions -> writersOf.put(versions, byCommit(versions.writers())));
+        keys.forEach(versions -> writersOf.put(versions, byCommit(versions.writers())));
         DependencyPaths paths =
                 isolation == Isolation.CAUSAL ? new DependencyPaths(graph, order, writersOf.values()) : null;
         writersOf.forEach((versions, writers) -> {

@@ -7,6 +7,7 @@ import dev.binnacle.checker.search.Budget;
 import dev.binnacle.history.Shape;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashSet;
@@ -73,12 +74,20 @@ final class OrderSearch {
             refute("the reads require a cycle among these transactions", members);
             return Verdict.VIOLATION;
         }
-        for (long scanned = 0; ; scanned += knownEdgeCount) {
-            List<Clause> clauses = constraints.violated(budget);
+        return repair(budget, workMax);
+    }
+
+    /** Each round looks near the repairs of the last one. Only a round over all keys can end the search. */
+    private Verdict repair(Budget budget, long workMax) {
+        Collection<Versions> all = constraints.keys();
+        Collection<Versions> keys = all;
+        long scanned = 0;
+        while (true) {
+            List<Clause> clauses = constraints.violated(keys, budget);
             if (budget.isExhausted()) {
                 return Verdict.UNDECIDED;
             }
-            if (clauses.isEmpty()) {
+            if (clauses.isEmpty() && keys.size() == all.size()) {
                 return Verdict.LINEARIZABLE;
             }
             clauses.sort(Comparator.comparingInt(clause -> clause.transactions().get(1)));
@@ -90,6 +99,8 @@ final class OrderSearch {
                     return Verdict.VIOLATION;
                 }
             }
+            scanned += (long) knownEdgeCount * keys.size() / all.size();
+            keys = clauses.isEmpty() ? all : constraints.keysNear(clauses);
         }
     }
 
