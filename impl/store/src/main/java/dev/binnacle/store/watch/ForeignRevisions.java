@@ -13,10 +13,14 @@ final class ForeignRevisions {
     /** A hundredth of the usual bump, for revisions that no clock has given. */
     private static final long BUMPED_DISTANCE_MIN = RestoredRevision.USUAL_BUMP / 100;
 
+    /** No restore gets this far. The gRPC proxy of etcd watches from beyond, only to learn that the leader is lost. */
+    private static final long REVISION_MAX = Long.MAX_VALUE / 2;
+
     private ForeignRevisions() {}
 
     /** Proves nothing unless {@code current} is the revision of the cluster, and not that of a member that lags. */
     static boolean isFarAhead(long revision, long current) {
-        return revision - current > (RestoredRevision.isFromClock(revision) ? DISTANCE_MIN : BUMPED_DISTANCE_MIN);
+        long distanceMin = RestoredRevision.isFromClock(revision) ? DISTANCE_MIN : BUMPED_DISTANCE_MIN;
+        return revision <= REVISION_MAX && revision - current > distanceMin;
     }
 }
