@@ -51,8 +51,9 @@ Symmetry == Permutations(Member)
 \* since has had it.  A founder of `promised` has recorded this empty disk.
 \* `kept` is what a rescue has set aside, with 0 so that it is never empty.  An order has made a disk that isOrdered.
 \* hasHadLeader is kept only while the log is empty, because nothing asks for it later.
+\* The members in outvotedBy were part of a majority that has served beside the order of this disk.
 Empty == [h |-> 0, log |-> {}, met |-> {}, note |-> "", flagged |-> FALSE, promised |-> 0, kept |-> {},
-          isOrdered |-> FALSE, hasHadLeader |-> FALSE]
+          isOrdered |-> FALSE, hasHadLeader |-> FALSE, outvotedBy |-> {}]
 DiskOf(h, log) == [Empty EXCEPT !.h = h, !.log = log, !.isOrdered = log # {}]
 
 \* `log` has the acknowledged writes, and `base` those with which it began.  `from` is the history that was forced.
@@ -123,10 +124,14 @@ AnswerOf(w, n) ==
      ELSE [kind |-> "held", h |-> d.h, log |-> IF w.mode[n] = "removed" THEN {} ELSE d.log,
            isKnown |-> w.mode[n] # "lost" \/ d.h = 0]
 
+\* It matters only until a client has written under the order.
+FormerMajority(w, m) == IF IsLone(w, m) /\ ~IsConfirmed(w, m) /\ w.disk[m].note # "rival" THEN w.disk[m].outvotedBy ELSE {}
+
 \* Those of its list and of its data, those that call it, and the other members of the clusters that list it.
 Asked(w, m) ==
   LET listing == {n \in Member : Runs(w, n) /\ m \in Voters(w, n)}
-      first == ListOf(w, m) \cup w.witnesses[m] \cup (IF w.disk[m].h = 0 THEN {} ELSE Voters(w, m))
+      first == ListOf(w, m) \cup w.witnesses[m] \cup FormerMajority(w, m)
+               \cup (IF w.disk[m].h = 0 THEN {} ELSE Voters(w, m))
                \cup (IF IsLone(w, m) \/ (ListOf(w, m) = {m} /\ w.mode[m] \notin {"lost", "paused"}) THEN listing ELSE {})
   IN (first \cup UNION {Voters(w, n) : n \in first \cap listing}) \ {m}
 
@@ -210,9 +215,11 @@ HasUrls(w, m) == w.history[w.disk[m].h].hasUrls
 Replacing(w, m, a) == {n \in Clusters(a) \cap w.disk[m].met : a[n].isConfirmed /\ n \notin Listing(a, m) /\ a[n].h # w.disk[m].h}
 
 \* A member that waits beside another store remembers its members as witnesses, and they count when they fall silent.
+\* Those in its files count after a restart too.
 Outvoting(w, m, a) ==
   {n \in Listing(a, m) :
-     /\ IsMajority({k \in Clusters(a) : HaveSameIds(w, a[k].h, a[n].h)} \cup {k \in w.witnesses[m] : IsSilent(a[k])},
+     /\ IsMajority({k \in Clusters(a) : HaveSameIds(w, a[k].h, a[n].h)}
+                     \cup {k \in w.witnesses[m] \cup FormerMajority(w, m) : IsSilent(a[k])},
                    a[n].of.voters)
      /\ n \in ListOf(w, m) \cup Knowing(a, m)}
 
@@ -373,7 +380,9 @@ ActLone(w, m, a) ==
                         "EmptyStoreGivesWay", isAloneWithData /\ w.delayed = <<>>),
                   "ConfirmedOrderServes", IsConfirmed(w, m) /\ \A n \in Clusters(a) : ~a[n].isConfirmed)
        [] action = "WAIT" ->
-            Lose(w, m, "waits", {n \in w.witnesses[m] : IsSilent(a[n])} \cup Outvoting(w, m, a))
+            LET outvoting == IF state = "ORDER_UNCONFIRMED" THEN Outvoting(w, m, a) ELSE {}
+            IN Lose([w EXCEPT !.disk[m].outvotedBy = @ \cup outvoting], m, "waits",
+                    {n \in w.witnesses[m] : IsSilent(a[n])} \cup Outvoting(w, m, a))
        [] OTHER -> w
 
 Force(w, m, a) ==
@@ -388,7 +397,8 @@ Force(w, m, a) ==
                 ELSE Begin(w, m, [History("forced", {m}, d.log)
                                     EXCEPT !.from = d.h, !.founders = of.founders, !.isOrder = ~d.flagged])
   IN Harm([forced EXCEPT !.disk[m].note = IF isDoubted THEN "doubted" ELSE "", !.disk[m].flagged = TRUE,
-                         !.disk[m].met = {}, !.disk[m].isOrdered = TRUE, !.mode[m] = "waits"],
+                         !.disk[m].met = {}, !.disk[m].isOrdered = TRUE, !.mode[m] = "waits",
+                         !.disk[m].outvotedBy = IF isSameOrder THEN @ ELSE {}],
           IsBackupAhead(w, m) \/ ~(UNION {a[n].log : n \in Senders(a, d.h) \cap Knowing(a, m)} \subseteq d.log))
 
 ActForced(w, m, a) ==

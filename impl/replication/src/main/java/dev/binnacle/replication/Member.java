@@ -352,6 +352,9 @@ public final class Member<D extends DurableState> {
         Level level = verdict.isBesideOtherStore() ? Level.ERROR : Level.WARN;
         if (phase instanceof Phase.Running running) {
             leaveFor(() -> {
+                if (!verdict.formerMajority().isEmpty()) {
+                    opener.noteFormerMajority(verdict.formerMajority());
+                }
                 ports.tell(verdict.explanation(), level, verdict.answerToPeers());
                 callers.add(verdict.witnesses());
                 decide(running.survey.situation());

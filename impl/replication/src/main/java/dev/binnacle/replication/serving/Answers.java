@@ -1,10 +1,11 @@
 package dev.binnacle.replication.serving;
 
+import dev.binnacle.replication.config.PeerAddresses;
 import dev.binnacle.replication.rules.MemberState;
-import java.util.HashSet;
+import dev.binnacle.statemachine.members.ClusterMember;
+import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** The answers of one moment, from which the observations are read. */
@@ -56,21 +57,32 @@ final class Answers {
 
     /** Whether those that answer for the same cluster, with this member if it counts, are a majority of its voters. */
     boolean hasMajority(Answer cluster, boolean countsThis) {
-        return hasMajority(cluster, countsThis, present);
+        return isMajority(
+                cluster,
+                member -> hasAnswered(member, cluster, present)
+                        || (countsThis && member.memberId() == cluster.identity().memberId()));
     }
 
-    /** The same with the members that have fallen silent. */
+    /** The same with the members that have fallen silent, in this process or in an earlier one. */
     boolean hadMajority(Answer cluster) {
-        return hasMajority(cluster, false, remembered);
+        List<URI> silent = situation.formerMajority().stream()
+                .filter(url -> !round.replies.containsKey(url))
+                .toList();
+        return isMajority(
+                cluster,
+                member -> hasAnswered(member, cluster, remembered)
+                        || PeerAddresses.urlsOf(member).stream().anyMatch(silent::contains));
     }
 
-    private static boolean hasMajority(Answer cluster, boolean countsThis, List<Answer> heard) {
-        Set<Long> silent = new HashSet<>();
-        cluster.members.stream().filter(member -> !member.isLearner()).forEach(member -> silent.add(member.memberId()));
-        int voterCount = silent.size();
-        heard.stream().filter(cluster::isSameCluster).forEach(each -> silent.remove(each.sender.memberId()));
-        silent.removeIf(id -> countsThis && id == cluster.identity().memberId());
-        return 2 * silent.size() < voterCount;
+    private static boolean hasAnswered(ClusterMember member, Answer cluster, List<Answer> heard) {
+        return heard.stream()
+                .anyMatch(each -> cluster.isSameCluster(each) && each.sender.memberId() == member.memberId());
+    }
+
+    private static boolean isMajority(Answer cluster, Predicate<ClusterMember> counts) {
+        List<ClusterMember> voters =
+                cluster.members.stream().filter(member -> !member.isLearner()).toList();
+        return 2 * voters.stream().filter(counts).count() > voters.size();
     }
 
     /** A healing from a former member would bring back what the operator has given up for a restored cluster. */

@@ -161,7 +161,7 @@ public record Situation(
         return switch (state) {
             case EMPTY, JOINED -> listed;
             case LONE_UNWRITTEN, LONE_WRITTEN, ORDER_UNCONFIRMED, ORDER_CONFIRMED ->
-                roundCount % ROUNDS_PER_LIST == 1 ? listed : List.of();
+                roundCount % ROUNDS_PER_LIST == 1 ? both(listed, formerMajority()) : List.of();
             case STOPPED, UNMET, SHARED_UNWRITTEN -> List.of();
             case FOLLOWING, REMOVED -> both(listed, peers);
             case LOST, PAUSED -> intent == Intent.FORCE || intent == Intent.SURVIVE ? List.of() : sources();
@@ -172,6 +172,11 @@ public record Situation(
                     case NEW, EXISTING, AUTO -> List.of();
                 };
         };
+    }
+
+    /** Those that have served with a majority beside this order, also before a restart, until a client confirms it. */
+    List<URI> formerMajority() {
+        return state == MemberState.ORDER_UNCONFIRMED ? own.record().formerMajority() : List.of();
     }
 
     /** Who could send the data again. A restored member that has met nobody cannot tell who has the restored data. */

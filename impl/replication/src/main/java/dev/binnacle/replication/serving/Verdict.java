@@ -137,6 +137,16 @@ public final class Verdict {
         return answers.clusters.stream().map(each -> each.url).toList();
     }
 
+    /** The URLs of the members whose majority keeps an order waiting; none after any other rule. */
+    public List<URI> formerMajority() {
+        return rule.observation() != Observation.OUTVOTED
+                ? List.of()
+                : answers.remembered.stream()
+                        .filter(answer()::isSameCluster)
+                        .map(each -> each.url)
+                        .toList();
+    }
+
     /**
      * What the member tells its peers while it waits. Beside other data, or while a rescue is due, it names no data
      * dir, so that no peer with auto founds a cluster either.

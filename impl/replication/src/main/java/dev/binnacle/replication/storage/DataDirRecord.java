@@ -4,6 +4,7 @@ import dev.binnacle.replication.config.StartException;
 import dev.binnacle.statemachine.members.ClusterMember;
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The id of a data dir, and those with which it has met the other members. Log and database carry the same id in a
@@ -78,7 +81,9 @@ public record DataDirRecord(
         /** The index of the last entry that the log had when {@code --force-new-cluster} made these files. */
         FORCED_AFTER,
         /** A client has written since the order that has made these files. */
-        CONFIRMED
+        CONFIRMED,
+        /** The peer URLs of former members that have served with a majority after that order. */
+        OUTVOTED_BY
     }
 
     /** @param id 0 if it is unknown */
@@ -139,6 +144,18 @@ public record DataDirRecord(
     /** 0 if no force has made these files. */
     public long forcedAfterIndex() {
         return Long.parseLong(notes.getOrDefault(Note.FORCED_AFTER, "0"));
+    }
+
+    /** Adds to {@link #formerMajority}. */
+    public DataDirRecord outvotedBy(Collection<URI> urls) {
+        Stream<URI> all = Stream.concat(formerMajority().stream(), urls.stream());
+        return with(Note.OUTVOTED_BY, all.distinct().sorted().map(URI::toString).collect(Collectors.joining(",")));
+    }
+
+    /** See {@link Note#OUTVOTED_BY}. */
+    public List<URI> formerMajority() {
+        String urls = notes.get(Note.OUTVOTED_BY);
+        return urls == null ? List.of() : Stream.of(urls.split(",", -1)).map(URI::create).toList();
     }
 
     /** Whether {@code --force-new-cluster} may have stayed since it made these files, or those before a healing. */

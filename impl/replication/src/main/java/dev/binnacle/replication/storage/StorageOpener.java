@@ -259,6 +259,11 @@ public final class StorageOpener<D extends DurableState> {
         store(Objects.requireNonNull(read().record()).with(note, word));
     }
 
+    /** The member must not run. */
+    public void noteFormerMajority(List<URI> urls) throws IOException, StartException {
+        store(Objects.requireNonNull(read().record()).outvotedBy(urls));
+    }
+
     /**
      * Stores what a run must leave behind before it begins. Closes the files if that fails.
      *
@@ -338,6 +343,7 @@ public final class StorageOpener<D extends DurableState> {
                 .with(Note.DOUBTED, isDoubted)
                 .with(Note.FORCED_AFTER, Long.toString(isSameOrder ? former.forcedAfterIndex() : lastIndex))
                 .with(Note.CONFIRMED, isSameOrder && former.has(Note.CONFIRMED))
+                .outvotedBy(isSameOrder ? former.formerMajority() : List.of())
                 .withStage(Stage.LABELLING, former.id());
     }
 

@@ -180,6 +180,20 @@ class LoneMemberTest {
     }
 
     @Test
+    void after_a_restart_a_restored_member_waits_while_any_member_of_that_majority_answers() {
+        record = recordOf(Origin.RESTORED);
+        answerAsFormerCluster(2, 3);
+        record = record.outvotedBy(answers.decide(member()).formerMajority());
+
+        answers.replies.remove(Members.peerUrl(2));
+        assertThat(action()).isEqualTo(Action.WAIT);
+        assertThat(member().urlsToAsk(1)).containsExactly(Members.peerUrl(2), Members.peerUrl(3));
+
+        answers.replies.remove(Members.peerUrl(3));
+        assertThat(action()).isEqualTo(Action.SERVE);
+    }
+
+    @Test
     void after_its_first_write_a_restored_member_serves_beside_the_former_majority_whatever_its_flags_list() {
         record = recordOf(Origin.RESTORED);
         isOrderConfirmed = true;

@@ -153,7 +153,9 @@ record ModelMember(Fields fields, Fields decision, List<Fields> all, Clock clock
         List<URI> others = DataDirRecord.urlsOfOthers(members(), idOf(number()));
         var record = new DataDirRecord(
                 dataDirOf(fields), 0, origin, restoreId(), Stage.COMPLETE, 0, peers(), others, Map.of());
-        return Findings.of(record.with(Note.RIVAL, fields.is("note", "rival")), new WalIdentity(clusterId(), memberId));
+        DataDirRecord noted =
+                record.with(Note.RIVAL, fields.is("note", "rival")).outvotedBy(urlsOf(fields.set("outvotedBy")));
+        return Findings.of(noted, new WalIdentity(clusterId(), memberId));
     }
 
     /** The logs of one history contain each other, so their sizes order them. */

@@ -66,6 +66,13 @@ class DataDecidesTest {
     }
 
     @Test
+    void a_waiting_restore_that_restarts_together_with_one_former_member_does_not_replace_the_cluster() {
+        assertThat(play("found 3 new; snapshot; write; restore o--; list 1 alone; idle 123; write; idle 3; run 13;"
+                        + " run 123; serve 23; expect 1 own-cluster"))
+                .isEqualTo(Ending.SOME_WAIT);
+    }
+
+    @Test
     void a_rescue_that_is_in_use_stops_the_members_that_it_has_left_out() {
         assertThat(play("found 3 auto; write; stop; rescue 1; list 1 alone; serve 1; unflag; idle 123; serve 1;"
                         + " expect 23 replaced"))
