@@ -60,7 +60,8 @@ final class Answers {
         return isMajority(
                 cluster,
                 member -> hasAnswered(member, cluster, present)
-                        || (countsThis && member.memberId() == cluster.identity().memberId()));
+                        || (countsThis
+                                && member.memberId() == cluster.identity().memberId()));
     }
 
     /** The same with the members that have fallen silent, in this process or in an earlier one. */

@@ -155,7 +155,9 @@ public record DataDirRecord(
     /** See {@link Note#OUTVOTED_BY}. */
     public List<URI> formerMajority() {
         String urls = notes.get(Note.OUTVOTED_BY);
-        return urls == null ? List.of() : Stream.of(urls.split(",", -1)).map(URI::create).toList();
+        return urls == null
+                ? List.of()
+                : Stream.of(urls.split(",", -1)).map(URI::create).toList();
     }
 
     /** Whether {@code --force-new-cluster} may have stayed since it made these files, or those before a healing. */
