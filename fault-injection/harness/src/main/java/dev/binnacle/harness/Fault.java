@@ -268,7 +268,8 @@ public final class Fault {
 
     /**
      * Like {@link #kill}, and empties {@link Node#directory}. A fault that destroys data must not hit the next node
-     * before the last one has caught up, so it needs {@link FaultTest#ready}, unless it has a time or names its targets.
+     * before the last one has caught up, so it needs {@link FaultTest#ready}, unless it has a time or names its
+     * targets.
      */
     public static Fault wipe(String target) {
         return create(Kind.DAMAGE, "wipe", target, Damage::wipe);

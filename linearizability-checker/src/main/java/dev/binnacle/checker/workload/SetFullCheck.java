@@ -125,17 +125,7 @@ final class SetFullCheck {
             }
         });
         if (lost.isEmpty() && unexpected.isEmpty()) {
-            long later = adds.keySet().stream()
-                    .filter(element -> !last.contains(element))
-                    .count();
-            return WorkloadResult.valid(
-                    "The last read has " + SkippedInput.count(last.size(), "element")
-                            + ", and misses none that was known before its call."
-                            + (later == 0
-                                    ? ""
-                                    : " It lacks " + SkippedInput.count(later, "element")
-                                            + " whose addition was not known by then."),
-                    reads.size());
+            return WorkloadResult.valid(describeComplete(last, adds.keySet()), reads.size());
         }
         List<String> sentences = new ArrayList<>();
         if (!lost.isEmpty()) {
@@ -166,6 +156,16 @@ final class SetFullCheck {
             symptoms.add(new Symptom("invented", read, read));
         }
         return WorkloadResult.violation(sentences, shown).withSymptoms(symptoms);
+    }
+
+    private static String describeComplete(Set<Object> last, Set<Object> added) {
+        long later = added.stream().filter(element -> !last.contains(element)).count();
+        return "The last read has " + SkippedInput.count(last.size(), "element")
+                + ", and misses none that was known before its call."
+                + (later == 0
+                        ? ""
+                        : " It lacks " + SkippedInput.count(later, "element")
+                                + " whose addition was not known by then.");
     }
 
     /** A loss lies between the last call that has known the element, and the next read. */

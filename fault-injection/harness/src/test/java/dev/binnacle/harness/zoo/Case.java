@@ -132,8 +132,8 @@ record Case(List<Enum<?>> traits, long seed) {
     }
 
     /**
-     * A restart can surely beat only a slow failover. In the JVM, a write that hangs would hold up the virtual threads of
-     * other cases.
+     * A restart can surely beat only a slow failover. In the JVM, a write that hangs would hold up the virtual threads
+     * of other cases.
      */
     boolean isPossible() {
         boolean needsLeader = has(Scenario.LASTING_SPLIT) || has(Scenario.QUICK_RESTART);

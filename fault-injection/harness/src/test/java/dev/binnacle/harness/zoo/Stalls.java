@@ -3,7 +3,9 @@ package dev.binnacle.harness.zoo;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Notices that quick work often stands still for a moment, which is neither a steady delay nor an outage. Thread-safe. */
+/**
+ * Notices that quick work often stands still for a moment, which is neither a steady delay nor an outage. Thread-safe.
+ */
 final class Stalls {
     private static final long STALL_MS_MAX = 1_000;
     private static final int OFTEN = 5;
