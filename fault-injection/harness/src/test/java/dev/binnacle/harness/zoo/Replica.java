@@ -22,10 +22,12 @@ final class Replica {
 
     private static final long HASTY_WAIT_MS = 100;
     private static final int UNREPLICATED_COUNT = 3;
-    private static final int UNSYNCED_COUNT = 10;
+
+    /** More than the open calls at a kill, each of which is an unconfirmed send or excuses a loss. */
+    private static final int UNSYNCED_COUNT = 24;
 
     /** While senders are active, a queue hands out only what exceeds this, so that a fault meets stored messages. */
-    private static final int BACKLOG = 20;
+    private static final int BACKLOG = 30;
 
     private static final long SENDERS_IDLE_NS = 3_000_000_000L;
 

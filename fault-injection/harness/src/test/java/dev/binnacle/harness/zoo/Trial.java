@@ -140,9 +140,6 @@ final class Trial {
     private FaultTest<Client> withCalls(FaultTest<Client> test) {
         Scenario.Calls calls = tried.get(Scenario.class).calls;
         if (calls == Scenario.Calls.MESSAGES) {
-            if (tried.has(Case.Health.DEFECTIVE)) {
-                test.recoveryTimeout(Duration.ofSeconds(30)); // the drain waits a share of it for what is lost
-            }
             return test.rate(36)
                     .workload(Workload.queueWithoutAcks(
                             Delivery.AT_LEAST_ONCE,
