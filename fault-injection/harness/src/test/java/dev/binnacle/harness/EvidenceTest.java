@@ -135,7 +135,6 @@ class EvidenceTest {
 
     /** Heartbeats pass a relay, and each addition goes to the address of n2 that the nodes have taken. */
     private FaultTest<Node> partlyRelayed(UnaryOperator<Node> view) {
-        Semaphore answers = new Semaphore(0);
         AtomicInteger port = new AtomicInteger();
         Nodes nodes = Nodes.inJvm(
                 2,
@@ -144,17 +143,18 @@ class EvidenceTest {
                     return new CounterServer(node, sum);
                 },
                 CounterServer::close);
+        Procedure<Node> heartbeat =
+                node -> new Socket(node.host(), node.peerPort(node.nodes().get(1), "counter")).close();
+        // No connection counts that is made while an action runs, so the partition must outlast the heartbeat by far.
         return test(nodes, node -> node)
                 .rate(100)
                 .operation((node, op) -> {
                     op.write("add", 1, amount -> CounterServer.add(port.get(), amount));
                     op.read("read", sum::get);
-                    answers.release();
                 })
-                .faults(during(Fault.partition("n2"), node -> {
-                    new Socket(node.host(), node.peerPort(node.nodes().get(1), "counter")).close();
-                    until(answers, 10).accept(node);
-                }))
+                .faults(
+                        Fault.partition("n2").at(Duration.ZERO).lasting(Duration.ofSeconds(2)),
+                        Fault.action("heartbeat", "n1", heartbeat).at(Duration.ofMillis(1)))
                 .model("counter");
     }
 

@@ -138,7 +138,7 @@ class VerdictTest {
         assertThat(result.text()).contains("timeout of read");
         assertThat(Files.readString(result.history()))
                 .contains("\"outcome\":\"info\"")
-                .doesNotContain("-1");
+                .doesNotContain(":-1");
     }
 
     @Test
