@@ -373,7 +373,9 @@ ActLone(w, m, a) ==
       isAloneWithData == \A n \in Member \ {m} : w.disk[n].h = 0 \/ w.history[w.disk[n].h].log = {}
       hasTwin == /\ ~HasUrls(w, m) /\ state = "ORDER_UNCONFIRMED" /\ m \notin w.forced /\ w.delayed = <<>>
                  /\ \E n \in ListOf(w, m) \ {m} : w.disk[n].h # 0 /\ ~HasUrls(w, n)
-  IN CASE action \in {"SERVE", "WARN"} -> IF Runs(w, m) THEN w ELSE Break(Run(w, m), "OneStore", hasTwin)
+      \* It has seen its former majority go.
+      afterWait == IF w.witnesses[m] # {} THEN [w EXCEPT !.disk[m].outvotedBy = {}] ELSE w
+  IN CASE action \in {"SERVE", "WARN"} -> IF Runs(w, m) THEN w ELSE Break(Run(afterWait, m), "OneStore", hasTwin)
        [] action = "SET_ASIDE" -> Drop(w, m)
        [] action = "STOP" ->
             Break(Break([Mode(w, m, "waits") EXCEPT !.disk[m].note = "rival"],

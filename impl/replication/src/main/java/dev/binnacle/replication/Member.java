@@ -285,10 +285,13 @@ public final class Member<D extends DurableState> {
     }
 
     /** A majority runs, so a flag has no effect for now. Or the store beside which the member has waited is gone. */
-    private void serveWithFiles(Verdict verdict) {
+    private void serveWithFiles(Verdict verdict) throws IOException, StartException {
         Intent intent = verdict.situation().intent();
         if (intent == Intent.FORCE) {
             LOG.warn("{}", verdict.explanation());
+        }
+        if (verdict.situation().state() == MemberState.ORDER_UNCONFIRMED) {
+            opener.amend(verdict.situation().own().files.id(), record -> record.with(Note.OUTVOTED_BY, false));
         }
         recovery = intent == Intent.SURVIVE ? Recovery.FOLLOWING : Recovery.NONE;
         openAgain();
@@ -348,20 +351,24 @@ public final class Member<D extends DurableState> {
     }
 
     /** A member that runs stops first. Its situation is that after the last write. */
-    private void await(Verdict verdict) throws StartException {
-        Level level = verdict.isBesideOtherStore() ? Level.ERROR : Level.WARN;
+    private void await(Verdict verdict) throws IOException, StartException {
         if (phase instanceof Phase.Running running) {
             leaveFor(() -> {
-                if (!verdict.formerMajority().isEmpty()) {
-                    opener.noteFormerMajority(verdict.formerMajority());
-                }
-                ports.tell(verdict.explanation(), level, verdict.answerToPeers());
+                announceWait(verdict);
                 callers.add(verdict.witnesses());
                 decide(running.survey.situation());
             });
         } else {
-            ports.tell(verdict.explanation(), level, verdict.answerToPeers());
+            announceWait(verdict);
         }
+    }
+
+    private void announceWait(Verdict verdict) throws IOException, StartException {
+        if (!verdict.formerMajority().isEmpty()) {
+            opener.amend(verdict.situation().own().files.id(), record -> record.outvotedBy(verdict.formerMajority()));
+        }
+        Level level = verdict.isBesideOtherStore() ? Level.ERROR : Level.WARN;
+        ports.tell(verdict.explanation(), level, verdict.answerToPeers());
     }
 
     private void begin(Verdict verdict) throws StartException {

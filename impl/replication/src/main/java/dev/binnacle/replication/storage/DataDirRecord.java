@@ -82,7 +82,7 @@ public record DataDirRecord(
         FORCED_AFTER,
         /** A client has written since the order that has made these files. */
         CONFIRMED,
-        /** The peer URLs of former members that have served with a majority after that order. */
+        /** The peer URLs of former members that have served with a majority after that order, until they are gone. */
         OUTVOTED_BY
     }
 

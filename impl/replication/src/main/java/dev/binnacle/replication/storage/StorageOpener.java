@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -259,9 +260,12 @@ public final class StorageOpener<D extends DurableState> {
         store(Objects.requireNonNull(read().record()).with(note, word));
     }
 
-    /** The member must not run. */
-    public void noteFormerMajority(List<URI> urls) throws IOException, StartException {
-        store(Objects.requireNonNull(read().record()).outvotedBy(urls));
+    /** For a member that waits. An operator may have replaced its data dir meanwhile; that one stays as it is. */
+    public void amend(long dataDirId, UnaryOperator<DataDirRecord> change) throws IOException, StartException {
+        DataDirRecord stored = look().record();
+        if (stored != null && stored.id() == dataDirId) {
+            update(stored, change.apply(stored));
+        }
     }
 
     /**

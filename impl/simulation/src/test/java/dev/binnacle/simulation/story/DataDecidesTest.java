@@ -73,6 +73,12 @@ class DataDecidesTest {
     }
 
     @Test
+    void a_restore_that_has_seen_its_former_cluster_go_serves_beside_one_member_that_returns() {
+        assertThat(play("found 3 new; snapshot; restore o--; list 1 alone; idle 123; idle 1; idle 13; serve 1"))
+                .isEqualTo(Ending.SOME_WAIT);
+    }
+
+    @Test
     void a_rescue_that_is_in_use_stops_the_members_that_it_has_left_out() {
         assertThat(play("found 3 auto; write; stop; rescue 1; list 1 alone; serve 1; unflag; idle 123; serve 1;"
                         + " expect 23 replaced"))
