@@ -2,6 +2,7 @@ package dev.binnacle.etcd.connection;
 
 import io.netty.util.concurrent.EventExecutor;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -10,7 +11,7 @@ import java.util.function.LongSupplier;
  * for the events of a thousand other connections. Owned by the event loop.
  */
 public final class EventLoopTurns {
-    /** The shortest turn. It has at least one step, and begins no further one after this time. */
+    /** A turn has at least one step, and begins no further one after this time. */
     public static final long TURN_NS = 2_000_000;
 
     final EventExecutor eventLoop;
@@ -25,11 +26,18 @@ public final class EventLoopTurns {
     }
 
     TurnQueue.Turn newInputTurn(Runnable flush) {
-        return input.new Turn(flush);
+        return input.new Turn(() -> {
+            flush.run();
+            return false;
+        });
     }
 
-    /** For one connection. */
-    public Executor newOutputTurn(Runnable flush) {
+    /**
+     * For one connection.
+     *
+     * @param flush returns whether output still waits for the client
+     */
+    public Executor newOutputTurn(BooleanSupplier flush) {
         return output.new Turn(flush);
     }
 

@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,7 @@ public final class InputGate extends ChannelDuplexHandler {
     private final Executor outputTurn;
     private final Queue<ByteBuf> held = new ArrayDeque<>(1);
     private @Nullable ChannelHandlerContext context;
+    private BooleanSupplier holdsOutput = () -> false;
     private boolean isClosed;
     private boolean awaitsTurn;
     private boolean holdsEndOfInput;
@@ -34,7 +36,7 @@ public final class InputGate extends ChannelDuplexHandler {
     private InputGate(EventLoopTurns turns, ToIntFunction<ByteBuf> nextSliceBytes) {
         this.nextSliceBytes = nextSliceBytes;
         this.inputTurn = turns.newInputTurn(() -> context().fireChannelReadComplete());
-        this.outputTurn = turns.newOutputTurn(() -> context().channel().flush());
+        this.outputTurn = turns.newOutputTurn(this::flushOutput);
     }
 
     public static InputGate forHttp1(EventLoopTurns turns) {
@@ -52,6 +54,15 @@ public final class InputGate extends ChannelDuplexHandler {
 
     public Executor outputTurn() {
         return outputTurn;
+    }
+
+    /** For a protocol that holds output back before it reaches the socket's queue. */
+    public void setHeldOutput(BooleanSupplier isHeld) {
+        holdsOutput = isHeld;
+    }
+
+    private boolean flushOutput() {
+        return !context().channel().flush().isWritable() || holdsOutput.getAsBoolean();
     }
 
     @Override

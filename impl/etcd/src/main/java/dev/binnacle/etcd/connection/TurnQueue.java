@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -13,23 +14,26 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Netty reads its sockets only when it has run out of tasks, or after 100 ms. So a queue ends this <i>round</i>
  * when its time is used up. In the next round it gets as much time as the work outside of all queues has taken
- * meanwhile, so that neither starves. Owned by the event loop.
+ * meanwhile, so that neither starves.
+ *
+ * <p>A connection is <i>busy</i> if its last turn has not sufficed, or has left output behind. The busy connections
+ * stand in a line of their own, which gets as much time as that of the others, however many those are. Owned by the
+ * event loop.
  */
 final class TurnQueue {
     private static final Logger LOG = LoggerFactory.getLogger(TurnQueue.class);
 
     private final EventLoopTurns loop;
-    private final Queue<Turn> waiting = new ArrayDeque<>();
+    private final Queue<Turn> brief = new ArrayDeque<>();
+    private final Queue<Turn> busy = new ArrayDeque<>();
 
     /** Negative after a step that took too long, which the next rounds pay for. */
     private long roundRestNs = EventLoopTurns.TURN_NS;
 
     private boolean isScheduled;
 
-    /** The sum of all turns of connections that needed no second one. */
-    private long briefTurnsNs;
-
-    private int busyCount;
+    /** How much more time the brief turns have had than the busy ones, since both lines have been waiting. */
+    private long briefLeadNs;
 
     TurnQueue(EventLoopTurns loop) {
         this.loop = loop;
@@ -38,18 +42,14 @@ final class TurnQueue {
     /** The place of one connection. Each user has a bounded number of steps here. */
     final class Turn implements Executor {
         private final Queue<Runnable> steps = new ArrayDeque<>(1);
-        private final Runnable afterSteps;
+        private final BooleanSupplier flush;
         private boolean isWaiting;
+        private boolean isBusy;
         private long restNs;
 
-        /** Whether its last turn has not sufficed, and {@link #briefTurnsNs} at that time. */
-        private boolean isBusy;
-
-        private long briefTurnsBeforeNs;
-
-        /** @param afterSteps writes what the steps have produced, which counts as a part of the turn */
-        Turn(Runnable afterSteps) {
-            this.afterSteps = afterSteps;
+        /** @param flush writes what the steps have produced, as a part of the turn; returns whether some is left */
+        Turn(BooleanSupplier flush) {
+            this.flush = flush;
         }
 
         /** Runs {@code step} after the earlier ones, in a later task. */
@@ -57,8 +57,7 @@ final class TurnQueue {
         public void execute(Runnable step) {
             steps.add(step);
             if (!isWaiting) {
-                isWaiting = true;
-                waiting.add(this);
+                lineUp();
             }
             if (!isScheduled) {
                 isScheduled = true;
@@ -73,21 +72,22 @@ final class TurnQueue {
             }
         }
 
-        /** The busy connections together get as much time as the others, however many those are. */
-        private long lengthNs() {
-            return Math.max(EventLoopTurns.TURN_NS, isBusy ? (briefTurnsNs - briefTurnsBeforeNs) / busyCount : 0);
-        }
-
-        private void setBusy(boolean busy) {
-            busyCount += Boolean.compare(busy, isBusy);
-            isBusy = busy;
-            briefTurnsBeforeNs = briefTurnsNs;
+        private void lineUp() {
+            isWaiting = true;
+            (isBusy ? busy : brief).add(this);
         }
     }
 
     private void serve() {
-        while (roundRestNs > 0 && !waiting.isEmpty()) {
-            serve(waiting.element());
+        while (roundRestNs > 0 && !(brief.isEmpty() && busy.isEmpty())) {
+            if (brief.isEmpty() || busy.isEmpty()) {
+                briefLeadNs = 0;
+                serveFirst(brief.isEmpty() ? busy : brief);
+            } else if (briefLeadNs > 0) {
+                briefLeadNs -= serveFirst(busy);
+            } else {
+                briefLeadNs += serveFirst(brief);
+            }
         }
         isScheduled = roundRestNs <= 0;
         if (isScheduled) {
@@ -95,10 +95,11 @@ final class TurnQueue {
         }
     }
 
-    /** A turn that the end of the round interrupts goes on in the next round. */
-    private void serve(Turn turn) {
+    /** Returns the time that it has taken. A turn that the end of the round interrupts goes on in a later round. */
+    private long serveFirst(Queue<Turn> line) {
+        Turn turn = line.element();
         if (turn.restNs <= 0) {
-            turn.restNs = turn.lengthNs();
+            turn.restNs = EventLoopTurns.TURN_NS;
         }
         long startNs = loop.nowNs();
         long durationNsMax = Math.min(turn.restNs, roundRestNs);
@@ -106,18 +107,21 @@ final class TurnQueue {
             run(step);
             step = loop.nowNs() - startNs < durationNsMax ? turn.steps.poll() : null;
         }
-        run(turn.afterSteps);
+        run(() -> turn.isBusy = turn.flush.getAsBoolean());
         boolean isDone = turn.steps.isEmpty(); // the write lets streams with unsent responses go on
 
         long durationNs = loop.countSince(startNs);
         roundRestNs -= durationNs;
         turn.restNs = isDone ? 0 : turn.restNs - durationNs;
-        briefTurnsNs += isDone && !turn.isBusy ? durationNs : 0;
         if (turn.restNs <= 0) {
-            waiting.remove();
-            turn.setBusy(!isDone);
-            turn.isWaiting = !turn.steps.isEmpty() && waiting.add(turn);
+            line.remove();
+            turn.isWaiting = false;
+            turn.isBusy |= !isDone;
+            if (!isDone) {
+                turn.lineUp();
+            }
         }
+        return durationNs;
     }
 
     private static void run(Runnable step) {

@@ -120,6 +120,7 @@ final class HttpVersionDetector extends ByteToMessageDecoder {
         Http2FrameListener streams = port.protocols() == Port.Protocols.GRPC
                 ? grpc
                 : new Http2RequestHandler(http2, grpc, port, client, input.outputTurn());
+        input.setHeldOutput(http2::hasUnsentData);
         context.pipeline().addLast(input);
         http2.start(context.pipeline(), streams);
         context.pipeline().remove(this);

@@ -67,6 +67,10 @@ public final class Http2Server extends Http2ConnectionHandler {
     final FrameBuffer frames;
     final StreamTurns streamTurns;
     final Pace outputPace;
+
+    /** Of all streams: the messages and parts that have not reached the socket's queue. */
+    int unsentCount;
+
     private final ReceiveWindows windows;
     private final Pings pings;
     private final Queue<Http2Stream> endedEarly = new ArrayDeque<>(1);
@@ -148,6 +152,10 @@ public final class Http2Server extends Http2ConnectionHandler {
 
     public ChannelHandlerContext context() {
         return Objects.requireNonNull(context);
+    }
+
+    public boolean hasUnsentData() {
+        return unsentCount > 0;
     }
 
     /** The frames with which the client has made room may then wait behind a burst of its requests. */

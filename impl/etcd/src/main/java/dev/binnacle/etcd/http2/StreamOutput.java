@@ -74,6 +74,7 @@ public final class StreamOutput {
     }
 
     private void add(Piece piece) {
+        connection.unsentCount++;
         if (!isOpen()) {
             piece.discard();
             return;
@@ -154,6 +155,7 @@ public final class StreamOutput {
         }
 
         private void discard() {
+            connection.unsentCount--;
             data.release();
             if (lastFrame == null) {
                 listener.onEnd(sizeBytes, false);

@@ -24,7 +24,14 @@ class EventLoopTurnsTest {
     }
 
     private Executor output() {
-        return turns.newOutputTurn(() -> {});
+        return turns.newOutputTurn(() -> false);
+    }
+
+    private Executor output(Runnable flush) {
+        return turns.newOutputTurn(() -> {
+            flush.run();
+            return false;
+        });
     }
 
     private void add(Executor turn, String letters, long eachNs) {
@@ -94,14 +101,41 @@ class EventLoopTurnsTest {
 
         runRounds(7, 0);
 
-        assertThat(seen.toString().replace("|", "")).startsWith("BccccccBBBc");
+        assertThat(seen.toString().replace("|", "")).startsWith("BcBccBccBccB");
+    }
+
+    @Test
+    void a_connection_that_has_waited_for_its_client_does_not_wait_for_the_crowd_too() {
+        Executor behind = turns.newOutputTurn(() -> true);
+        add(behind, "B", TURN_NS / 2);
+        for (int count = 0; count < 6; count++) {
+            add(output(), "c", TURN_NS / 2);
+        }
+        loop.runPendingTasks();
+
+        add(behind, "B", TURN_NS / 2);
+        runRounds(4, 0);
+
+        assertThat(seen.toString().replace("|", "")).isEqualTo("BccccBcc");
+    }
+
+    @Test
+    void a_brief_turn_does_not_wait_for_all_busy_connections() {
+        "abc".chars().forEach(letter -> add(output(), Character.toString(letter).repeat(5), TURN_NS));
+        runRounds(6, 0);
+        seen.setLength(0);
+
+        add(output(), "1", TURN_NS);
+        runRounds(2, 0);
+
+        assertThat(seen.toString()).startsWith("|1");
     }
 
     @Test
     void a_connection_whose_flush_lets_it_send_more_keeps_its_turn() {
         Executor[] busy = new Executor[1];
         Iterator<String> unsent = List.of("B", "B", "").iterator();
-        busy[0] = turns.newOutputTurn(() -> add(busy[0], unsent.next(), TURN_NS / 4));
+        busy[0] = output(() -> add(busy[0], unsent.next(), TURN_NS / 4));
         add(busy[0], "B", TURN_NS / 4);
         add(output(), "c", TURN_NS / 8);
 
@@ -112,7 +146,7 @@ class EventLoopTurnsTest {
 
     @Test
     void the_flush_counts_as_a_part_of_the_turn() {
-        add(turns.newOutputTurn(() -> work('F', 2 * TURN_NS)), "a", TURN_NS);
+        add(output(() -> work('F', 2 * TURN_NS)), "a", TURN_NS);
         add(output(), "b", TURN_NS);
 
         runRounds(3, 0);
@@ -122,7 +156,7 @@ class EventLoopTurnsTest {
 
     @Test
     void the_steps_of_a_turn_share_one_flush() {
-        add(turns.newOutputTurn(() -> work('F', 0)), "abc", 0);
+        add(output(() -> work('F', 0)), "abc", 0);
 
         loop.runPendingTasks();
 

@@ -30,7 +30,7 @@ class PartSenderTest {
     private long nowMs;
     private long writeNs;
     private long spentNs;
-    private final Executor turn = new EventLoopTurns(loop.eventLoop(), () -> spentNs).newOutputTurn(() -> {});
+    private final Executor turn = new EventLoopTurns(loop.eventLoop(), () -> spentNs).newOutputTurn(() -> false);
     private Executor readers = loop.eventLoop();
     private ClientMemory memory = memoryOfParts(4);
 
