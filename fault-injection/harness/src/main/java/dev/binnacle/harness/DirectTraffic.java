@@ -1,5 +1,6 @@
 package dev.binnacle.harness;
 
+import dev.binnacle.harness.network.ClientNetwork;
 import dev.binnacle.harness.network.SocketTable;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,6 +29,10 @@ final class DirectTraffic {
     private record Connection(int callerPort, int nodePort) {}
 
     private record State(String caller, boolean isOpen) {
+        boolean isOfNode() {
+            return !caller.equals(UNKNOWN_CALLER) && !caller.equals(ClientNetwork.CLIENTS);
+        }
+
         State withOtherEnd(State other) {
             return new State(caller.equals(UNKNOWN_CALLER) ? other.caller : caller, isOpen || other.isOpen);
         }
@@ -45,7 +50,7 @@ final class DirectTraffic {
         beforeFaults.put(fault, read(owners).keySet());
     }
 
-    /** Does not count the connections that are made while this code runs. */
+    /** Does not count the connections that are made while this code runs, unless they turn out to be a node's. */
     void disregard(Owners owners, Task.Work code) throws Exception {
         Set<Connection> before = read(owners).keySet();
         try {
@@ -68,7 +73,7 @@ final class DirectTraffic {
         read(owners).forEach((connection, state) -> {
             Port port = Objects.requireNonNull(owners.ports().get(connection.nodePort()));
             if ((state.isOpen() || !earlier.contains(connection))
-                    && !ofOwnCode.contains(connection)
+                    && (state.isOfNode() || !ofOwnCode.contains(connection))
                     && matters.test(state.caller(), port)
                     && !isPortOfARelay.test(connection.callerPort())) {
                 names.add(port.name());
