@@ -356,7 +356,8 @@ public final class Member<D extends DurableState> {
             leaveFor(() -> {
                 announceWait(verdict);
                 callers.add(verdict.witnesses());
-                decide(running.survey.situation());
+                Situation last = running.survey.situation();
+                decide(verdict.formerMajority().isEmpty() ? last : last.with(opener.read()));
             });
         } else {
             announceWait(verdict);

@@ -32,7 +32,7 @@ final class TurnQueue {
 
     private boolean isScheduled;
 
-    /** How much more time the brief turns have had than the busy ones, since both lines have been waiting. */
+    /** How much more time the brief turns have had than the busy ones. A line gains no lead while it is alone. */
     private long briefLeadNs;
 
     TurnQueue(EventLoopTurns loop) {
@@ -80,9 +80,10 @@ final class TurnQueue {
 
     private void serve() {
         while (roundRestNs > 0 && !(brief.isEmpty() && busy.isEmpty())) {
-            if (brief.isEmpty() || busy.isEmpty()) {
-                briefLeadNs = 0;
-                serveFirst(brief.isEmpty() ? busy : brief);
+            if (busy.isEmpty()) {
+                briefLeadNs = Math.min(0, briefLeadNs + serveFirst(brief));
+            } else if (brief.isEmpty()) {
+                briefLeadNs = Math.max(0, briefLeadNs - serveFirst(busy));
             } else if (briefLeadNs > 0) {
                 briefLeadNs -= serveFirst(busy);
             } else {

@@ -120,6 +120,23 @@ class EventLoopTurnsTest {
     }
 
     @Test
+    void a_busy_connection_that_returns_in_each_round_gets_no_more_time_than_the_crowd() {
+        Executor behind = turns.newOutputTurn(() -> true);
+        add(behind, "B", 0);
+        for (int count = 0; count < 100; count++) {
+            add(output(), "c", TURN_NS / 8);
+        }
+
+        for (int count = 0; count < 8; count++) {
+            add(behind, "B", TURN_NS * 3 / 4);
+            runRounds(1, 0);
+        }
+
+        long busyCount = seen.chars().filter(letter -> letter == 'B').count();
+        assertThat(seen.chars().filter(letter -> letter == 'c').count()).isGreaterThanOrEqualTo(6 * (busyCount - 3));
+    }
+
+    @Test
     void a_brief_turn_does_not_wait_for_all_busy_connections() {
         "abc".chars().forEach(letter -> add(output(), Character.toString(letter).repeat(5), TURN_NS));
         runRounds(6, 0);

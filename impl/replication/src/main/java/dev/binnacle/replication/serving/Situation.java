@@ -116,6 +116,11 @@ public record Situation(
         return new Situation(own, state, intentOf(own), position, table, null);
     }
 
+    /** The same, once the member has changed its record. */
+    public Situation with(Findings later) {
+        return new Situation(own.with(later), state, intent, position, table, loss);
+    }
+
     public boolean hasLost() {
         return state == MemberState.LOST || state == MemberState.PAUSED;
     }
