@@ -194,6 +194,20 @@ class LoneMemberTest {
     }
 
     @Test
+    void a_wait_that_begins_with_the_changed_record_outlasts_a_former_member_that_dies_at_that_moment() {
+        record = recordOf(Origin.RESTORED);
+        Situation running = member();
+        answerAsFormerCluster(2, 3);
+        DataDirRecord noted = record.outvotedBy(answers.decide(running).formerMajority());
+
+        answers.replies.remove(Members.peerUrl(2));
+
+        assertThat(answers.decide(running.with(Findings.of(noted, new WalIdentity(9, 1))))
+                        .action())
+                .isEqualTo(Action.WAIT);
+    }
+
+    @Test
     void after_its_first_write_a_restored_member_serves_beside_the_former_majority_whatever_its_flags_list() {
         record = recordOf(Origin.RESTORED);
         isOrderConfirmed = true;
