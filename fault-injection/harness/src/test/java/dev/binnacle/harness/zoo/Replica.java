@@ -37,6 +37,7 @@ final class Replica {
     private final BitSet facts = new BitSet();
     private final Deque<Integer> unreplicated = new ArrayDeque<>();
     private int view; // the primary is the node with this index, counted round
+    private int viewOfPeers; // the latest that one of them has shown
     private int silentBeats;
     private long round; // of replication; each wait for a peer begins one
     private long confirmedRound;
@@ -66,8 +67,12 @@ final class Replica {
         return view % COUNT;
     }
 
+    /**
+     * A successor serves only once a peer knows of it. A fault ends as soon as it serves, and a former primary could
+     * otherwise still pass on what it has held back, so that its defect would do no harm.
+     */
     synchronized Packet answer(Packet request) throws IOException, InterruptedException {
-        boolean isPrimary = primary() == index;
+        boolean isPrimary = primary() == index && viewOfPeers >= view;
         return switch (request.kind()) {
             case ADD, ADD_AGAIN -> isPrimary ? add(request) : new Packet(Kind.REFUSED, 0);
             case READ -> isPrimary ? read(defect != Defect.STALE_READS) : new Packet(Kind.REFUSED, 0);
@@ -163,6 +168,7 @@ final class Replica {
 
     private void merge(Packet peerState) throws IOException {
         BitSet before = (BitSet) facts.clone();
+        viewOfPeers = Math.max(viewOfPeers, peerState.number());
         if (peerState.number() > view && !(defect == Defect.NO_STEP_DOWN && primary() == index)) {
             if (defect.dropsWhatADeposedPrimaryHas() && primary() == index) {
                 facts.clear();
