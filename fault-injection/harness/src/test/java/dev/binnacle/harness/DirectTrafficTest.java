@@ -25,7 +25,9 @@ class DirectTrafficTest {
             var ports = Map.of(node.getLocalPort(), new DirectTraffic.Port("n1", "bus"));
             traffic.disregard(
                     new DirectTraffic.Owners(ports, Map.of()), () -> connection.connect(node.getLocalSocketAddress()));
-            Map<Long, String> callers = SocketTable.inodesOf(ProcessHandle.current().pid()).stream()
+            Map<Long, String> callers = SocketTable.inodesOf(
+                            ProcessHandle.current().pid())
+                    .stream()
                     .collect(Collectors.toMap(inode -> inode, _ -> caller));
             return traffic.portNames(Fault.partition("n1"), new DirectTraffic.Owners(ports, callers), (_, _) -> true);
         }

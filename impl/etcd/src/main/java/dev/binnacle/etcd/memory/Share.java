@@ -37,8 +37,8 @@ public enum Share {
     /** With any index, a member can still serve the requests that shrink it. */
     private static final double FRACTION_MIN = 0.125;
 
-    /** More would not pass the log any sooner, nor fit into the queue to the leader. They wait in {@link #REQUESTS}. */
-    private static final long WRITES_BYTES_MAX = 96L << 20;
+    /** More would pass the log no sooner, and delay the writes of other clients. They wait in {@link #REQUESTS}. */
+    private static final long WRITES_BYTES_MAX = 24L << 20;
 
     /** With its reserve, this keeps the running calls below the length of the member's queues. */
     private static final long CALLS_BYTES_MAX = 24L << 20;

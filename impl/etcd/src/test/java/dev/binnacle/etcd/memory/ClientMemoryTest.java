@@ -166,6 +166,12 @@ class ClientMemoryTest {
                 .isLessThan(heapBytes * 15 / 16);
     }
 
+    @Test
+    void a_large_heap_lets_more_requests_wait_but_puts_no_more_writes_before_those_of_other_clients() {
+        assertThat(Share.REQUESTS.sizeBytes(16_384L * MIB, 0)).isEqualTo(64 * Share.REQUESTS.sizeBytes(256L * MIB, 0));
+        assertThat(Share.WRITES.sizeBytes(16_384L * MIB, 0)).isEqualTo(Share.WRITES.sizeBytes(256L * MIB, 0));
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {96, 256, 1024, 16_384})
     void the_shares_and_an_index_of_any_size_fit_into_the_heap_together(int heapMib) {
