@@ -74,7 +74,8 @@ class DataDecidesTest {
 
     @Test
     void a_restore_that_has_seen_its_former_cluster_go_serves_beside_one_member_that_returns() {
-        assertThat(play("found 3 new; snapshot; restore o--; list 1 alone; idle 123; idle 1; idle 13; serve 1"))
+        assertThat(play("found 3 new; write; snapshot; restore o--; list 1 alone; idle 123; idle 1; idle 13; run 13;"
+                        + " idle 123; expect 23 replaced"))
                 .isEqualTo(Ending.SOME_WAIT);
     }
 
