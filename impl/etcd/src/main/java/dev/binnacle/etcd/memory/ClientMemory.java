@@ -125,7 +125,11 @@ public final class ClientMemory {
     /** While calls wait, those that have memory get more only in their turn. */
     boolean tryTake(Reservation taker, long sizeBytes, long ownBytes, boolean hasTurn) {
         long limit = sizeBytesMax();
-        long ownLimit = Math.min(limitOf(taker.connection(), limit), limit - keptBytes(taker, limit));
+        long keptBytes = keptBytes(taker, limit);
+        if (keptBytes >= limit) {
+            return false;
+        }
+        long ownLimit = Math.min(limitOf(taker.connection(), limit), limit - keptBytes);
         long used;
         do {
             used = usedBytes.get();
@@ -151,11 +155,14 @@ public final class ClientMemory {
         };
     }
 
-    /** What is kept free for another call. */
+    /** What is kept free for another call. Only writes leave their share so soon that all of it may be kept. */
     @SuppressWarnings("ReferenceEquality") // each call has its own reservation
     private long keptBytes(Reservation taker, long limit) {
         Waiter oldest = overdue;
-        return oldest == null || oldest.reservation == taker ? 0 : Math.min(oldest.sizeBytes, limit / 2);
+        if (oldest == null || oldest.reservation == taker) {
+            return 0;
+        }
+        return Math.min(oldest.sizeBytes, share == Share.WRITES ? limit : limit / 2);
     }
 
     /** A waiter that its own connection holds back gains nothing from free room. */
@@ -164,7 +171,8 @@ public final class ClientMemory {
         long beforeNs = clockNs.getAsLong() - PATIENCE.toNanos();
         for (Waiter waiter : waiters.firstOfEach()) {
             ClientConnection connection = waiter.reservation.connection();
-            boolean canGain = connection.heldBytes(share) + waiter.sizeBytes <= limitOf(connection, sizeBytesMax());
+            boolean canGain = share == Share.WRITES
+                    || connection.heldBytes(share) + waiter.sizeBytes <= limitOf(connection, sizeBytesMax());
             if (canGain && waiter.sinceNs - beforeNs < 0) {
                 oldest = waiter;
                 beforeNs = waiter.sinceNs;
@@ -298,7 +306,7 @@ public final class ClientMemory {
                             + " and those of stalled clients end (-Xmx in BINNACLE_JAVA_OPTS sets the memory)");
         }
         stalled.forEach(Reservation::endIfStalled);
-        if (share == Share.REQUESTS || share == Share.RESPONSES) { // their clients may keep them for long
+        if (share == Share.REQUESTS || share == Share.RESPONSES || share == Share.WRITES) {
             findOverdue();
         }
         endWaits(true).forEach(Runnable::run);

@@ -40,6 +40,9 @@ public enum Share {
     /** More would pass the log no sooner, and delay the writes of other clients. They wait in {@link #REQUESTS}. */
     private static final long WRITES_BYTES_MAX = 24L << 20;
 
+    /** With this reserve, another client's put of up to a megabyte need not wait for the share. */
+    private static final long WRITES_RESERVE_BYTES_MAX = 16L << 20;
+
     /** With its reserve, this keeps the running calls below the length of the member's queues. */
     private static final long CALLS_BYTES_MAX = 24L << 20;
 
@@ -88,7 +91,8 @@ public enum Share {
     }
 
     long reserveBytes(long heapBytes) {
-        return Math.clamp(heapBytes / UNITS_PER_HEAP, RESERVE_BYTES_MIN, bytesMax() / 6);
+        long reserveBytesMax = this == WRITES ? WRITES_RESERVE_BYTES_MAX : bytesMax() / 6;
+        return Math.clamp(heapBytes / UNITS_PER_HEAP, RESERVE_BYTES_MIN, reserveBytesMax);
     }
 
     /** The index of the keys and the leases is full at nearly half of the heap, so that deleting all of them fits. */

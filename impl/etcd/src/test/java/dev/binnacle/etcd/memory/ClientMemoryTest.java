@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.channel.embedded.EmbeddedChannel;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -121,6 +123,31 @@ class ClientMemoryTest {
         small.get(1).release();
 
         assertThat(events).containsExactly("large");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {7, 8, 12})
+    void a_large_write_gets_its_turn_beside_a_steady_flow_of_smaller_ones(int sizeMib) {
+        loop.freezeTime();
+        ClientMemory writes =
+                new ClientMemory(Share.WRITES, () -> 8 * MIB, MIB, () -> 0, loop.eventLoop(), () -> nowNs);
+        Deque<Reservation> running = new ArrayDeque<>();
+        Runnable startSmaller = () -> {
+            Reservation smaller = writes.newReservation(new ClientConnection());
+            if (smaller.tryAdd(MIB)) {
+                running.add(smaller);
+            }
+        };
+        IntStream.range(0, 4).forEach(_ -> startSmaller.run());
+        writes.newReservation(new ClientConnection()).await((long) sizeMib * MIB, has -> events.add("large " + has));
+        advance(ClientMemory.PATIENCE.plusMillis(1));
+
+        for (int step = 0; step < 4; step++) {
+            running.remove().release();
+            startSmaller.run();
+        }
+
+        assertThat(events).containsExactly("large true");
     }
 
     @Test
