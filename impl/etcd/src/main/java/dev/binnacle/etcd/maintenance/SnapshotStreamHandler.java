@@ -1,6 +1,5 @@
 package dev.binnacle.etcd.maintenance;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.binnacle.etcd.api.SnapshotRequest;
 import dev.binnacle.etcd.api.SnapshotResponse;
@@ -66,8 +65,9 @@ final class SnapshotStreamHandler {
     private final class SnapshotStreamCall implements StreamingCall.RequestListener<SnapshotRequest> {
         private final StreamingCall<SnapshotResponse> stream;
         private final UnreadResponses buffers;
+        private final MessageDigest hash = sha256();
         private @Nullable SnapshotCursor paused;
-        private List<SnapshotResponse> unsent = List.of();
+        private List<Chunk> unsent = List.of();
 
         SnapshotStreamCall(StreamingCall<SnapshotResponse> stream) {
             this.stream = stream;
@@ -139,25 +139,32 @@ final class SnapshotStreamHandler {
 
         private void sendAndRead(SnapshotCursor cursor) {
             buffers.reservation().setWaitingForClient(false);
-            List<SnapshotResponse> chunks = unsent;
+            List<Chunk> chunks = unsent;
             unsent = List.of();
-            if (cursor.isDone) {
+            if (cursor.isDone()) {
                 cursor.close();
-                chunks.forEach(stream::send);
+                chunks.forEach(chunk -> hashAndSend(cursor, chunk));
+                stream.send(cursor.responseOf(new Chunk(hash.digest(), 0)));
                 metrics.recordSnapshot(cursor.startNs);
                 stream.close(Status.OK);
             } else {
                 read(cursor);
-                chunks.forEach(stream::send);
+                chunks.forEach(chunk -> hashAndSend(cursor, chunk));
             }
+        }
+
+        /** The hash is computed here, while the other thread reads the next chunks. */
+        private void hashAndSend(SnapshotCursor cursor, Chunk chunk) {
+            hash.update(chunk.bytes);
+            stream.send(cursor.responseOf(chunk));
         }
 
         private void read(SnapshotCursor cursor) {
             try {
                 stream.runOn(readExecutor.of(stream.connection()), () -> {
                     try {
-                        List<SnapshotResponse> chunks = new ArrayList<>();
-                        while (chunks.size() < CHUNKS_PER_READ && !cursor.isDone) {
+                        List<Chunk> chunks = new ArrayList<>();
+                        while (chunks.size() < CHUNKS_PER_READ && !cursor.isDone()) {
                             chunks.add(cursor.next());
                         }
                         stream.onEventLoop(() -> stream.inTurn(() -> onChunks(cursor, chunks)));
@@ -176,7 +183,7 @@ final class SnapshotStreamHandler {
             }
         }
 
-        private void onChunks(SnapshotCursor cursor, List<SnapshotResponse> chunks) {
+        private void onChunks(SnapshotCursor cursor, List<Chunk> chunks) {
             unsent = chunks;
             continueOrPause(cursor);
         }
@@ -191,6 +198,17 @@ final class SnapshotStreamHandler {
         }
     }
 
+    /** @param remainingBytes of the copy, after these bytes */
+    private record Chunk(byte[] bytes, long remainingBytes) {}
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every Java platform has SHA-256", e);
+        }
+    }
+
     /**
      * The progress of one copy. Used alternately by the event loop of the connection and a thread of the {@link
      * ReadExecutor}.
@@ -198,10 +216,8 @@ final class SnapshotStreamHandler {
     private static final class SnapshotCursor {
         private final DatabaseCopy copy;
         private final UnreadResponses buffers;
-        private final MessageDigest hash = sha256();
         private final long startNs = System.nanoTime();
         private long remainingBytes;
-        private boolean isDone;
 
         SnapshotCursor(DatabaseCopy copy, UnreadResponses buffers) {
             this.buffers = buffers;
@@ -209,32 +225,25 @@ final class SnapshotStreamHandler {
             this.remainingBytes = copy.sizeBytes();
         }
 
-        private static MessageDigest sha256() {
-            try {
-                return MessageDigest.getInstance("SHA-256");
-            } catch (NoSuchAlgorithmException e) {
-                throw new AssertionError("every Java platform has SHA-256", e);
-            }
+        boolean isDone() {
+            return remainingBytes == 0;
         }
 
-        SnapshotResponse next() throws IOException {
-            byte[] chunk;
-            if (remainingBytes == 0) {
-                chunk = hash.digest();
-                isDone = true;
-            } else {
-                chunk = new byte[(int) Math.min(CHUNK_BYTES, remainingBytes)];
-                int sizeBytes = copy.bytes().readNBytes(chunk, 0, chunk.length);
-                remainingBytes -= sizeBytes;
-                if (sizeBytes < chunk.length) {
-                    throw new IOException("the file ends " + remainingBytes + " bytes early");
-                }
-                hash.update(chunk);
+        Chunk next() throws IOException {
+            byte[] bytes = new byte[(int) Math.min(CHUNK_BYTES, remainingBytes)];
+            int sizeBytes = copy.bytes().readNBytes(bytes, 0, bytes.length);
+            remainingBytes -= sizeBytes;
+            if (sizeBytes < bytes.length) {
+                throw new IOException("the file ends " + remainingBytes + " bytes early");
             }
-            ByteString blob = UnsafeByteOperations.unsafeWrap(chunk); // the array is not modified any more
+            return new Chunk(bytes, remainingBytes);
+        }
+
+        /** On any thread. */
+        SnapshotResponse responseOf(Chunk chunk) {
             return SnapshotResponse.newBuilder()
-                    .setRemainingBytes(remainingBytes)
-                    .setBlob(blob)
+                    .setRemainingBytes(chunk.remainingBytes)
+                    .setBlob(UnsafeByteOperations.unsafeWrap(chunk.bytes)) // the array is not modified any more
                     .setVersion(copy.version())
                     .build();
         }
