@@ -5,6 +5,7 @@ import io.grpc.Status;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.datapoints.DistributionDataPoint;
 import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,7 @@ record MethodMetrics(
         CounterDataPoint started,
         CounterDataPoint received,
         CounterDataPoint sent,
-        List<CounterDataPoint> handledByCode,
+        List<LongAdder> handledByCode,
         @Nullable DistributionDataPoint handlingSeconds,
         SlowCalls slowCalls,
         RefusalLog refusals) {
@@ -27,7 +28,7 @@ record MethodMetrics(
     record SlowCalls(long durationNsMin, LongFunction<RequestWaits> waits) {}
 
     void recordHandled(Status.Code code, long durationNs) {
-        handledByCode.get(code.ordinal()).inc();
+        handledByCode.get(code.ordinal()).increment();
         if (handlingSeconds != null) {
             handlingSeconds.observe(durationNs / NS_PER_SECOND);
         }

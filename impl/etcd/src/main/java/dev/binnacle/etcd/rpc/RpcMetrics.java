@@ -5,13 +5,12 @@ import dev.binnacle.etcd.rpc.MethodMetrics.SlowCalls;
 import dev.binnacle.statemachine.metrics.MetricFactory;
 import dev.binnacle.statemachine.request.RequestWaits;
 import io.grpc.MethodDescriptor;
-import io.grpc.Status;
 import io.prometheus.metrics.core.datapoints.CounterDataPoint;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
+import io.prometheus.metrics.model.snapshots.Labels;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,11 +24,8 @@ public final class RpcMetrics {
 
     private static final String[] METHOD_LABELS = {"grpc_type", "grpc_service", "grpc_method"};
 
-    private static final List<String> CODE_LABELS =
-            Arrays.stream(Status.Code.values()).map(EtcdErrors::goCodeName).toList();
-
     private final Counter started;
-    private final Counter handled;
+    private final HandledCalls handled = new HandledCalls();
     private final Counter received;
     private final Counter sent;
     private final Counter clientRequests;
@@ -65,13 +61,7 @@ public final class RpcMetrics {
         started = factory.counter("grpc_server_started_total", "RPCs started on the server.", METHOD_LABELS);
         received = factory.counter("grpc_server_msg_received_total", "Messages received.", METHOD_LABELS);
         sent = factory.counter("grpc_server_msg_sent_total", "Messages sent.", METHOD_LABELS);
-        handled = factory.counter(
-                "grpc_server_handled_total",
-                "RPCs completed on the server, with or without success.",
-                "grpc_type",
-                "grpc_service",
-                "grpc_method",
-                "grpc_code");
+        registry.register(handled);
         clientRequests = factory.counter(
                 "etcd_server_client_requests_total",
                 "Client requests per client API version.",
@@ -86,14 +76,11 @@ public final class RpcMetrics {
         String type = typeLabel(method.getType());
         String service = String.valueOf(method.getServiceName());
         String name = String.valueOf(method.getBareMethodName());
-        List<CounterDataPoint> handledByCode = CODE_LABELS.stream()
-                .map(code -> handled.labelValues(type, service, name, code))
-                .toList();
         MethodMetrics metrics = new MethodMetrics(
                 started.labelValues(type, service, name),
                 received.labelValues(type, service, name),
                 sent.labelValues(type, service, name),
-                handledByCode,
+                handled.add(Labels.of(METHOD_LABELS, new String[] {type, service, name})),
                 method.getType() == MethodDescriptor.MethodType.UNARY || measuresStreams
                         ? handlingSeconds.labelValues(type, service, name)
                         : null,
