@@ -20,7 +20,7 @@ public interface StoredKeys {
     /** Whether an element is the tombstone of a deleted key. */
     boolean isTombstone(int index);
 
-    /** The memory that the positions take. */
+    /** The memory that the positions take, with the records if a sort has kept them. */
     long heapBytes();
 
     /**

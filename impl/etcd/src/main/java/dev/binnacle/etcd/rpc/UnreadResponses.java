@@ -16,6 +16,8 @@ public final class UnreadResponses {
     /** The conversion to JSON takes about five times the size of a message. */
     private static final int JSON_FACTOR = 5;
 
+    private static final long SPARE_BYTES_MAX = 8L << 20;
+
     private final ClientMemory share;
     private final Reservation reservation;
     private final int factor;
@@ -42,6 +44,11 @@ public final class UnreadResponses {
     /** Whether a response would probably have to wait. */
     public boolean expectsWait() {
         return share.hasWaiters() && reservation.sizeBytes() == 0;
+    }
+
+    /** The memory that a response may take only to be quicker. It is 0 if others may need it. */
+    public long spareBytes() {
+        return share.isScarce() || share.hasWaiters() ? 0 : Math.min(SPARE_BYTES_MAX, share.sizeBytesMax() / 8);
     }
 
     /** What {@link #tryReserve} needs for the result. The positions of stored keys are not converted to JSON. */

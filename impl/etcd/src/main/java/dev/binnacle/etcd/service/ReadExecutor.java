@@ -12,6 +12,7 @@ import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.View;
 import io.grpc.Status;
+import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -25,6 +26,9 @@ public final class ReadExecutor implements AutoCloseable, Executor {
     private static final int THREADS = 2;
 
     private static final long SMALL_LIMIT_MAX = 100;
+
+    /** More reads of single keys take longer than their way to the pool and back. */
+    private static final int SMALL_OPERATION_COUNT_MAX = 32;
 
     /** In the units of {@link View#metered}: 512 small records. */
     private static final long EVENT_LOOP_WORK_MAX = 1 << 14;
@@ -70,10 +74,11 @@ public final class ReadExecutor implements AutoCloseable, Executor {
             readWithMemory(expectedBytes, workMax, call, reader, next);
             return;
         }
+        long spareBytes = call.memory().spareBytes();
         StoreResponse response = readWithin(
                 workMax,
                 call.memory(),
-                limit -> reader.read(view -> limit.apply(view).inParts()));
+                limit -> reader.read(view -> limit.apply(view).inParts(spareBytes)));
         long sizeBytes = call.sizeOf(response.result());
         if (isTooLarge(response) && workMax == EVENT_LOOP_WORK_MAX) {
             pool.run(call, () -> read(POOL_WORK_MAX, call, reader, next));
@@ -178,7 +183,10 @@ public final class ReadExecutor implements AutoCloseable, Executor {
         pool.of(this).execute(task);
     }
 
-    private static boolean areSmall(Iterable<TxnOp> operations) {
+    private static boolean areSmall(List<TxnOp> operations) {
+        if (operations.size() > SMALL_OPERATION_COUNT_MAX) {
+            return false;
+        }
         for (TxnOp operation : operations) {
             if (operation instanceof RangeQuery query && !isSmall(query)) {
                 return false;

@@ -94,7 +94,7 @@ record KeyReader(
         if (query.projection() == Projection.COUNT_ONLY) {
             return new Result.Range(List.of(), false, count(query.keys(), at));
         }
-        RangeSelection selection = new RangeSelection(this, query, at, budget.remainingBytes());
+        RangeSelection selection = new RangeSelection(this, query, at, budget);
         visit(query.keys(), selection);
         if (selection.isTooLarge()) {
             budget.exceed();

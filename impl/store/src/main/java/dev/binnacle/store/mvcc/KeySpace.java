@@ -60,7 +60,7 @@ public final class KeySpace {
         this.membership = new ClusterMembership(backend);
         this.alarms = new Alarms(backend);
         this.responseLimits =
-                new StoreView.ResponseLimits(config.responseSizeBytesMax(), config.partSizeBytes(), false);
+                new StoreView.ResponseLimits(config.responseSizeBytesMax(), config.partSizeBytes(), false, 0);
         this.hashedSizeBytesMax = config.hashedSizeBytesMax();
         this.auth = new AuthStore(backend);
         this.appliedIndex = backend.appliedIndex();
@@ -103,7 +103,7 @@ public final class KeySpace {
 
     /** Applies the command of log entry {@code index}. Entries must be applied once and in order. */
     public ApplyResult apply(long index, long term, Command command) {
-        ResponseBudget budget = new ResponseBudget(responseLimits.sizeBytesMax(), responseLimits.partSizeBytes());
+        ResponseBudget budget = new ResponseBudget(responseLimits.sizeBytesMax(), responseLimits.partSizeBytes(), 0);
         WriteTxn writeTxn = new WriteTxn(state, budget);
         Result result = checkPermission(command)
                 .<Result>map(Result.Refused::new)

@@ -7,6 +7,7 @@ import dev.binnacle.store.command.RangeQuery.Projection;
 import dev.binnacle.store.command.RangeQuery.RevisionBounds;
 import dev.binnacle.store.command.RangeQuery.Sort;
 import dev.binnacle.store.storage.RecordHead;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ final class RangeSelection implements KeyTree.Visitor<KeyHistory>, RowOrder.Valu
     private final KeyReader keys;
     private final RangeQuery query;
     private final long at;
+    private final ResponseBudget budget;
     private final long limit;
     private final long rowCountMax;
     private final boolean isInKeyOrder;
@@ -29,13 +31,14 @@ final class RangeSelection implements KeyTree.Visitor<KeyHistory>, RowOrder.Valu
     private LongColumn ranks = new LongColumn();
     private long matchCount;
     private boolean isTooLarge;
+    private boolean hasReadValues;
 
-    /** @param sizeBytesMax the memory that the rows may take */
-    RangeSelection(KeyReader keys, RangeQuery query, long at, long sizeBytesMax) {
+    RangeSelection(KeyReader keys, RangeQuery query, long at, ResponseBudget budget) {
         boolean isKeysOnly = query.projection() == Projection.KEYS_ONLY;
         this.keys = keys;
         this.query = query;
         this.at = at;
+        this.budget = budget;
         this.limit = query.limit() > 0 ? query.limit() : Long.MAX_VALUE;
         this.isInKeyOrder = query.sort().equals(Sort.BY_KEY);
         this.rows = new RecordList(keys.backend(), isKeysOnly);
@@ -43,7 +46,7 @@ final class RangeSelection implements KeyTree.Visitor<KeyHistory>, RowOrder.Valu
         this.sizedRows = needsSizes ? new RecordList(keys.backend(), false) : null;
         int rowBytes = (isKeysOnly ? RecordList.KEY_ONLY_ROW_BYTES : RecordList.ROW_BYTES)
                 + (needsSizes ? RecordList.ROW_BYTES : 0);
-        this.rowCountMax = sizeBytesMax / (rowBytes + (isInKeyOrder ? 0 : RowOrder.ROW_BYTES));
+        this.rowCountMax = budget.remainingBytes() / (rowBytes + (isInKeyOrder ? 0 : RowOrder.ROW_BYTES));
     }
 
     /** Takes the keys of the range in ascending order. */
@@ -131,9 +134,22 @@ final class RangeSelection implements KeyTree.Visitor<KeyHistory>, RowOrder.Valu
 
     @Override
     public List<byte[]> read(int[] order, int from, int to) {
+        if (!hasReadValues && budget.tryHold(rowsWithValues())) {
+            holdRecords(rowsWithValues());
+        }
+        hasReadValues = true;
         return keys.readBatch(rowsWithValues(), place -> order[place], from, to, at).stream()
                 .map(MvccKeyValue::value)
                 .toList();
+    }
+
+    /** In the order of their values, the records lie scattered, and a second read would take longer than the sort. */
+    private void holdRecords(RecordList list) {
+        List<MvccKeyValue> records = new ArrayList<>(list.size());
+        while (records.size() < list.size()) {
+            records.addAll(keys.readBatch(list, row -> row, records.size(), list.size(), at));
+        }
+        list.hold(records);
     }
 
     private RecordList rowsWithValues() {

@@ -4,6 +4,7 @@ import dev.binnacle.store.CompactedException;
 import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.KeyValueSlice;
 import dev.binnacle.store.MvccKeyValue;
+import dev.binnacle.store.Result;
 import dev.binnacle.store.StoredKeys;
 import dev.binnacle.store.storage.PinnedRecords;
 import dev.binnacle.store.storage.RecordHead;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +39,9 @@ final class RecordList implements StoredKeys {
 
     private final @Nullable KeysOnly keysOnly;
     private long messageSizeBytes;
+
+    /** The record of each row, if the list no longer needs the backend. */
+    private MvccKeyValue @Nullable [] held;
 
     /** What a list without values has in memory, so that it reads no record. The keys are shared with the index. */
     private record KeysOnly(List<byte[]> keys, LongColumn createRevisions, LongColumn versions, LongColumn leases) {}
@@ -85,7 +90,17 @@ final class RecordList implements StoredKeys {
                 selected.addRecord(subAt(row), RecordHead.of(keyAt(keysOnly, row)));
             }
         }
+        MvccKeyValue[] records = held;
+        if (records != null) {
+            selected.held =
+                    Arrays.stream(order, 0, count).mapToObj(row -> records[row]).toArray(MvccKeyValue[]::new);
+        }
         return selected;
+    }
+
+    /** Keeps the records of all rows in memory. No row may be added afterwards. */
+    void hold(List<MvccKeyValue> records) {
+        held = records.toArray(MvccKeyValue[]::new);
     }
 
     boolean isKeysOnly() {
@@ -122,6 +137,15 @@ final class RecordList implements StoredKeys {
 
     @Override
     public long heapBytes() {
+        return positionBytes() + (held == null ? 0 : recordBytes());
+    }
+
+    /** The memory that the records take when they are read. */
+    long recordBytes() {
+        return messageSizeBytes + (long) size() * Result.KEY_OVERHEAD_BYTES;
+    }
+
+    long positionBytes() {
         return OBJECT_BYTES + (long) size() * (keysOnly == null ? ROW_BYTES : KEY_ONLY_ROW_BYTES);
     }
 
@@ -147,6 +171,12 @@ final class RecordList implements StoredKeys {
      */
     @Nullable
     MvccKeyValue[] readBatch(IntUnaryOperator rowOfPlace, int from, int to) {
+        MvccKeyValue[] records = held;
+        if (records != null) {
+            return IntStream.range(from, to)
+                    .mapToObj(place -> records[rowOfPlace.applyAsInt(place)])
+                    .toArray(MvccKeyValue[]::new);
+        }
         int count = batchCount(rowOfPlace, from, to);
         KeysOnly columns = keysOnly;
         if (columns != null) {
@@ -205,7 +235,7 @@ final class RecordList implements StoredKeys {
 
     @Override
     public Reader open() {
-        return keysOnly == null ? new PinnedReader(backend.pinRecords()) : new KeysOnlyReader();
+        return keysOnly == null && held == null ? new PinnedReader(backend.pinRecords()) : new MemoryReader();
     }
 
     private final class PinnedReader implements Reader {
@@ -238,7 +268,7 @@ final class RecordList implements StoredKeys {
         }
     }
 
-    private final class KeysOnlyReader implements Reader {
+    private final class MemoryReader implements Reader {
         @Override
         public @Nullable KeyValueSlice[] read(int from, int to, ByteBuffer buffer) {
             return RecordList.this.read(from, to).stream()

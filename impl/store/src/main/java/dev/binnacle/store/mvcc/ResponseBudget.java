@@ -11,19 +11,30 @@ import dev.binnacle.store.StoreError;
 final class ResponseBudget {
     private long remainingBytes;
     private long atOnceBytes;
+    private long spareBytes;
 
-    /** @param atOnceBytes the keys that are read at once; of further ones the response holds only the positions */
-    ResponseBudget(long sizeBytes, long atOnceBytes) {
+    /**
+     * @param atOnceBytes the keys that are read at once; of further ones the response holds only the positions
+     * @param spareBytes beyond {@code sizeBytes}, for records that would otherwise be read twice
+     */
+    ResponseBudget(long sizeBytes, long atOnceBytes, long spareBytes) {
         this.remainingBytes = sizeBytes;
         this.atOnceBytes = atOnceBytes;
+        this.spareBytes = spareBytes;
     }
 
     /** Returns whether the keys are too large to be read at once. It has then counted their positions. */
     boolean tryDefer(RecordList keys) {
-        long sizeBytes = keys.messageSizeBytes() + (long) keys.size() * Result.KEY_OVERHEAD_BYTES;
-        boolean defers = sizeBytes > Math.max(0, atOnceBytes);
-        remainingBytes -= defers ? keys.heapBytes() : 0;
+        boolean defers = keys.recordBytes() > Math.max(0, atOnceBytes);
+        remainingBytes -= defers ? keys.positionBytes() : 0;
         return defers;
+    }
+
+    /** Returns whether the list may hold its records. It has then counted them. */
+    boolean tryHold(RecordList keys) {
+        boolean fits = keys.recordBytes() <= spareBytes;
+        spareBytes -= fits ? keys.recordBytes() : 0;
+        return fits;
     }
 
     /** Whether the keys that were read at once have left room for another one, whatever its size. */

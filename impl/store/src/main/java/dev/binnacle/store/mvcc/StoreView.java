@@ -34,9 +34,9 @@ record StoreView(
         ResponseLimits limits)
         implements View {
     /** See {@link StoreConfig}. */
-    record ResponseLimits(long sizeBytesMax, long partSizeBytes, boolean readsInParts) {
+    record ResponseLimits(long sizeBytesMax, long partSizeBytes, boolean readsInParts, long spareBytes) {
         ResponseBudget newBudget() {
-            return new ResponseBudget(sizeBytesMax, readsInParts ? partSizeBytes : Long.MAX_VALUE);
+            return new ResponseBudget(sizeBytesMax, readsInParts ? partSizeBytes : Long.MAX_VALUE, spareBytes);
         }
     }
 
@@ -60,17 +60,18 @@ record StoreView(
 
     @Override
     public View forConcurrentReads() {
-        return with(new ResponseLimits(limits.sizeBytesMax / 8, limits.partSizeBytes, limits.readsInParts));
+        return with(new ResponseLimits(
+                limits.sizeBytesMax / 8, limits.partSizeBytes, limits.readsInParts, limits.spareBytes));
     }
 
     @Override
-    public View inParts() {
-        return with(new ResponseLimits(limits.sizeBytesMax, limits.partSizeBytes, true));
+    public View inParts(long spareBytes) {
+        return with(new ResponseLimits(limits.sizeBytesMax, limits.partSizeBytes, true, spareBytes));
     }
 
     @Override
     public View inPositions() {
-        return with(new ResponseLimits(limits.sizeBytesMax, 0, true));
+        return with(new ResponseLimits(limits.sizeBytesMax, 0, true, 0));
     }
 
     private View with(ResponseLimits other) {

@@ -39,7 +39,12 @@ public interface View {
     long partSizeBytes();
 
     /** The same view, but a result of more than {@link #partSizeBytes} has {@link dev.binnacle.store.StoredKeys}. */
-    View inParts();
+    default View inParts() {
+        return inParts(0);
+    }
+
+    /** @param spareBytes a sort by value may keep so much of what it has read in its result, to read it only once */
+    View inParts(long spareBytes);
 
     /** The same view, but every result with keys has {@link dev.binnacle.store.StoredKeys}, which know their sizes. */
     View inPositions();

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.binnacle.store.KeyRange;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
+import dev.binnacle.store.StoredKeys;
 import dev.binnacle.store.command.Command;
 import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.RangeQuery.Projection;
@@ -17,6 +18,7 @@ import dev.binnacle.store.command.RangeQuery.Sort;
 import dev.binnacle.store.command.TxnOp;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -84,6 +86,23 @@ class RangeReadTest {
 
         assertThat(keysOf(sorted)).containsExactly("k4", "k3", "k2", "k1", "k0");
         assertThat(backend.batchCounts).isNotEmpty().allMatch(count -> count <= 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, false", "10000, false", "100000, true"})
+    void a_sort_by_value_keeps_its_records_if_they_fit_into_the_spare_memory(long spareBytes, boolean keeps) {
+        store = KeySpace.open(backend, new StoreConfig(Long.MAX_VALUE, 1_000, 0));
+        IntStream.range(0, 20).forEach(key -> apply(put("k" + key, (99 - key) + "v".repeat(1_000))));
+        var query = new RangeQuery(
+                KeyRange.all(), 0, 10, new Sort(Sort.Target.VALUE, false), RevisionBounds.NONE, Projection.FULL);
+
+        var range = (Result.Range) store.view().inParts(spareBytes).range(query).result();
+        StoredKeys keys = Objects.requireNonNull(range.storedKvs());
+
+        assertThat(keys.read(0, 10).stream().map(kv -> new String(kv.key(), UTF_8)))
+                .containsExactly("k19", "k18", "k17", "k16", "k15", "k14", "k13", "k12", "k11", "k10");
+        assertThat(backend.batchCounts).hasToString(keeps ? "[20]" : "[20, 10]");
+        assertThat(keys.heapBytes()).isBetween(keeps ? 10_000L : 0, keeps ? 15_000L : 1_000);
     }
 
     @Test

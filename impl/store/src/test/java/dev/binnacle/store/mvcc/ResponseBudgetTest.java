@@ -18,6 +18,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -103,6 +104,27 @@ class ResponseBudgetTest {
                 }
             }
         }
+    }
+
+    @Property(tries = 100)
+    void spare_memory_changes_no_result_of_a_sort(
+            @ForAll("commands") List<Command> commands,
+            @ForAll RangeQuery.Projection projection,
+            @ForAll boolean isDescending,
+            @ForAll @IntRange(max = 4) int limit,
+            @ForAll @IntRange(max = 2_000) int spareBytes) {
+        KeySpace written = KeySpace.open(new MemoryBackend(), new StoreConfig(Long.MAX_VALUE, 1, 0));
+        commands.forEach(command -> written.apply(written.appliedIndex() + 1, 1, command));
+        var sort = new RangeQuery.Sort(RangeQuery.Sort.Target.VALUE, isDescending);
+        var query = new RangeQuery(KeyRange.all(), 0, limit, sort, RangeQuery.RevisionBounds.NONE, projection);
+
+        var atOnce = (Result.Range) written.view().range(query).result();
+        StoredKeys keys =
+                ((Result.Range) written.view().inParts(spareBytes).range(query).result()).storedKvs();
+
+        assertThat(keys == null ? List.of() : keys.read(0, keys.size()))
+                .usingRecursiveComparison()
+                .isEqualTo(atOnce.kvs());
     }
 
     @Provide
