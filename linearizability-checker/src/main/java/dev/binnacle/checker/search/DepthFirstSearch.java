@@ -13,7 +13,6 @@ import dev.binnacle.history.History;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
@@ -227,8 +226,9 @@ final class DepthFirstSearch implements SearchEngine {
         isComplete &= !expander.isTruncated();
         List<ConfigurationNode> alternatives = new ArrayList<>(expanded.nodes());
         alternatives.removeIf(alternative -> Arrays.equals(alternative.configuration, choicePoint.firstTried));
-        alternatives.sort(Comparator.<ConfigurationNode>comparingInt(node -> -node.cost)
-                .thenComparingInt(node -> encoding.hiddenCount(node.configuration)));
+        alternatives.sort((one, other) -> one.cost != other.cost
+                ? Integer.compare(other.cost, one.cost)
+                : Integer.compare(encoding.hiddenCount(one.configuration), encoding.hiddenCount(other.configuration)));
         return alternatives;
     }
 
