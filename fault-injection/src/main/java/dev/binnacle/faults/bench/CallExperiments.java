@@ -71,8 +71,8 @@ final class CallExperiments {
 
     private static final Call LOGIN = new Call("login", 1, "login with a password");
 
-    /** A new cluster repeats its calls for at least so many measurements of {@code --seconds} before the first one. */
-    private static final int FIRST_WARM_UP_FACTOR = 20;
+    /** So long the first calls of a kind are timed, unless {@code --seconds} is shorter. */
+    private static final long FIRST_CALLS_NS = 200_000_000;
 
     private static final int SMALL_KEY_COUNT = 1_000;
     private static final int LARGE_KEY_COUNT = 100_000;
@@ -111,7 +111,6 @@ final class CallExperiments {
     private final GoClient client;
     private final BenchCluster cluster;
     private final CaseRecorder recorder;
-    private boolean isWarm;
 
     private CallExperiments(GoClient client, BenchCluster cluster, CaseRecorder recorder) {
         this.client = client;
@@ -168,7 +167,10 @@ final class CallExperiments {
                 .toList();
     }
 
-    /** All calls of a stage run once before any is measured, which gives the compilers time. */
+    /**
+     * The first calls of all kinds come before any warm-up, which would also warm the code that they share. All
+     * warm-ups come before any measurement, because the compilers go on for seconds after the cost has levelled off.
+     */
     private void measure(Stage stage) throws IOException, InterruptedException {
         Setting setting = stage.setting;
         BenchMember member = setting == Setting.FOLLOWER ? cluster.follower() : recorder.target();
@@ -178,13 +180,17 @@ final class CallExperiments {
             client.run(cluster, List.of(member), 0, flags);
         }
         List<Call> calls = selectedCalls(stage);
+        List<LoadResult> firsts = new ArrayList<>();
         for (Call call : calls) {
-            int factor = isWarm ? 1 : Math.max(1, FIRST_WARM_UP_FACTOR / calls.size());
-            repeat(member, setting, call, factor * recorder.measureNs());
+            firsts.add(repeat(member, setting, call, Math.min(FIRST_CALLS_NS, recorder.measureNs())));
         }
-        isWarm |= !calls.isEmpty();
+        List<CaseRecorder.Task> measurements = new ArrayList<>();
         for (Call call : calls) {
-            recorder.recordLoad(setting.caseOf(call), 0, (warmUpNs, ns) -> repeat(member, setting, call, ns));
+            measurements.add(recorder.warmUpFor(
+                    setting.caseOf(call), firsts.removeFirst(), (warmUpNs, ns) -> repeat(member, setting, call, ns)));
+        }
+        for (CaseRecorder.Task measurement : measurements) {
+            measurement.run();
         }
     }
 

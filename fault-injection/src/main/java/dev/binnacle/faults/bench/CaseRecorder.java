@@ -84,6 +84,21 @@ final class CaseRecorder {
     }
 
     /**
+     * Warms the members up now, and returns the task that records the load as {@link #recordLoad} does.
+     *
+     * @param first the result of this load before any warm-up
+     */
+    Task warmUpFor(BenchCase benchCase, LoadResult first, Load load) throws IOException, InterruptedException {
+        warmUp(measureNs(), load);
+        conditions.put(Metric.FIRST_PER_SECOND, first.perSecond());
+        Map<Metric, Double> ofThisLoad = Map.copyOf(conditions);
+        return () -> {
+            conditions.putAll(ofThisLoad);
+            recordLoad(benchCase, 0, load);
+        };
+    }
+
+    /**
      * Records throughput, percentiles and the members' use of resources.
      *
      * @param payloadBytes keys and values that one request writes; 0 to leave out the bytes written to the disk

@@ -6,16 +6,30 @@ import dev.binnacle.reports.run.BenchCase;
 import dev.binnacle.reports.run.Metric;
 import dev.binnacle.reports.run.RunDirectory;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 
 /** The time for each kind of call on Binnacle and on etcd, beginning with the one in which Binnacle does worst. */
 final class CallTable {
-    /** @param binnacleUs for each round, the time of the whole load divided by its number of calls */
-    private record Row(BenchCase call, List<Double> binnacleUs, List<Double> etcdUs, String cpuRatio) {
+    /**
+     * @param binnacleUs for each round, the time of the whole load divided by its number of calls
+     * @param firstRatio of the times before the warm-up
+     */
+    private record Row(
+            BenchCase call, List<Double> binnacleUs, List<Double> etcdUs, double cpuRatio, double firstRatio) {
         double ratio() {
             return Median.of(binnacleUs) / Median.of(etcdUs);
+        }
+
+        boolean isAlwaysAhead() {
+            return Collections.max(binnacleUs) < Collections.min(etcdUs);
+        }
+
+        boolean isAlwaysBehind() {
+            return Collections.min(binnacleUs) > Collections.max(etcdUs);
         }
 
         List<String> cells() {
@@ -27,7 +41,8 @@ final class CallTable {
                     BenchFigure.withUnit(Median.of(etcdUs), Metric.P50_US),
                     ratio() > 1 ? "**" + ratio + "**" : ratio,
                     RatioRange.of(binnacleUs, etcdUs),
-                    cpuRatio,
+                    textOf(cpuRatio),
+                    textOf(firstRatio),
                     Integer.toString(Math.min(binnacleUs.size(), etcdUs.size())));
         }
     }
@@ -45,18 +60,25 @@ final class CallTable {
             rows.add(row(run, call));
         }
         rows.sort(Comparator.comparingDouble(Row::ratio).reversed());
-        double mean = Math.exp(rows.stream()
-                .mapToDouble(row -> Math.log(row.ratio()))
-                .average()
-                .orElseThrow());
-        StringBuilder text = new StringBuilder("The geometric mean of the ratios is " + Markdown.number(mean, 2)
-                + ". etcd is ahead in "
-                + rows.stream().filter(row -> row.ratio() > 1).count() + " of " + rows.size()
-                + " rows.\n\n");
+        StringBuilder text = new StringBuilder(summaryOf(rows));
         text.append(Markdown.tableHead(
-                "call", "at once", "Binnacle", "etcd", "ratio", "range", "ratio of CPU time", "rounds"));
+                "call", "at once", "Binnacle", "etcd", "ratio", "range", "CPU time", "first calls", "rounds"));
         rows.forEach(row -> text.append(Markdown.row(row.cells())));
         return new Figure(text.toString(), Map.of(), List.of());
+    }
+
+    /** A store is said to be ahead only if each of its rounds is quicker than each round of the other. */
+    private static String summaryOf(List<Row> rows) {
+        return "The geometric mean of the ratios is " + textOf(meanOf(rows, Row::ratio)) + ", and "
+                + textOf(meanOf(rows, Row::firstRatio)) + " for the first calls. Of the " + rows.size()
+                + " rows, Binnacle is ahead over the whole range in "
+                + rows.stream().filter(Row::isAlwaysAhead).count() + ", and etcd in "
+                + rows.stream().filter(Row::isAlwaysBehind).count() + ".\n\n";
+    }
+
+    private static double meanOf(List<Row> rows, ToDoubleFunction<Row> ratio) {
+        return Math.exp(
+                rows.stream().mapToDouble(ratio).map(Math::log).average().orElseThrow());
     }
 
     private static List<BenchCase> callsOf(RunDirectory run) {
@@ -70,13 +92,21 @@ final class CallTable {
         if (rate.binnacle().contains(0.0) || rate.other().contains(0.0)) {
             throw new MissingRunsException("no call of " + call.name() + " succeeded in some round");
         }
-        double cpuRatio = BenchFigure.row(List.of(run), BenchFigure.ETCD, call.name(), Metric.CPU_US_PER_REQUEST, "")
-                .ratio();
         return new Row(
                 call,
                 timesUs(rate.binnacle()),
                 timesUs(rate.other()),
-                Double.isFinite(cpuRatio) ? Markdown.number(cpuRatio, 2) : "none");
+                ratioOf(run, call, Metric.CPU_US_PER_REQUEST),
+                1 / ratioOf(run, call, Metric.FIRST_PER_SECOND));
+    }
+
+    private static double ratioOf(RunDirectory run, BenchCase call, Metric metric) throws MissingRunsException {
+        return BenchFigure.row(List.of(run), BenchFigure.ETCD, call.name(), metric, "")
+                .ratio();
+    }
+
+    private static String textOf(double ratio) {
+        return Double.isFinite(ratio) ? Markdown.number(ratio, 2) : "none";
     }
 
     private static List<Double> timesUs(List<Double> perSecond) {

@@ -22,6 +22,7 @@ public enum Metric {
     ADDED_SYNC_US("addedSyncUs", "added to a sync", "µs", BetterWhen.NOT_COMPARED),
     DISK_MIB("diskMiB", "files of all members", "MiB", BetterWhen.NOT_COMPARED),
     WARM_UP_MS("warmUpMs", "warm-up", "ms", BetterWhen.NOT_COMPARED),
+    FIRST_PER_SECOND("firstPerSecond", "throughput before the warm-up", "/s", BetterWhen.NOT_COMPARED),
     MAJOR_FAULTS("majorFaults", "major page faults of all members", "", BetterWhen.NOT_COMPARED),
     ERRORS_PER_SECOND("errorsPerSecond", "errors", "/s", BetterWhen.NOT_COMPARED),
     CLIENT_CORES("clientCores", "cores used by the driver", "", BetterWhen.NOT_COMPARED),

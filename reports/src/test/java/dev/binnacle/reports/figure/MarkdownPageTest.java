@@ -127,16 +127,24 @@ class MarkdownPageTest {
                             "call-" + call,
                             1,
                             new TimeInterval(0, 1),
-                            Map.of(Metric.PER_SECOND, rate, Metric.CPU_US_PER_REQUEST, 9.0))));
+                            Map.of(
+                                    Metric.PER_SECOND,
+                                    rate,
+                                    Metric.CPU_US_PER_REQUEST,
+                                    9.0,
+                                    Metric.FIRST_PER_SECOND,
+                                    system.equals("etcd") ? rate : rate / 3))));
         });
         addBench(1, calls, measurements);
 
         update("calls");
 
         assertThat(Files.readString(page()))
-                .contains("The geometric mean of the ratios is 0.50. etcd is ahead in 1 of 2 rows.")
+                .contains("The geometric mean of the ratios is 0.50, and 1.5 for the first calls.")
+                .contains("Of the 2 rows, Binnacle is ahead over the whole range in 1, and etcd in 1.")
                 .containsSubsequence(
-                        "| \\<get\\> | 64 | 2.00 ms | 1.00 ms | **2.0** |", "| put | 64 | 125 µs | 1.00 ms | 0.13 |");
+                        "| \\<get\\> | 64 | 2.00 ms | 1.00 ms | **2.0** | 2.0 to 2.0 | 1.0 | 6.0 | 1 |",
+                        "| put | 64 | 125 µs | 1.00 ms | 0.13 |");
     }
 
     @Test
