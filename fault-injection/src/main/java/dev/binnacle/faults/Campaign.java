@@ -195,7 +195,8 @@ final class Campaign {
                     backend,
                     checkout,
                     null,
-                    options.memoryMib());
+                    options.memoryMib(),
+                    options.warmUpNs());
         }
         if (system == null) {
             system = options.system().equals("etcd")
@@ -204,7 +205,7 @@ final class Campaign {
             Path root = previousRoot == null && options.hasPatchedClasses() && hasUpgrade() ? checkout : previousRoot;
             previous = root == null ? null : new TestEnvironment.PreviousBuild(root, binnacle(root, List.of()));
         }
-        return new TestEnvironment(system, backend, checkout, previous, options.memoryMib());
+        return new TestEnvironment(system, backend, checkout, previous, options.memoryMib(), options.warmUpNs());
     }
 
     private SystemUnderTest binnacle(Path root, List<String> flags) throws IOException {

@@ -90,6 +90,13 @@ final class CampaignOptions {
     private @Nullable Integer memoryMib;
 
     @Option(
+            names = "--warm-up",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "with generated clients: first run ordinary requests at full speed for this time")
+    private long warmUpNs;
+
+    @Option(
             names = "--packaged-jvm",
             description = "give Binnacle the JVM options of its packages; by default it runs without the optimizing"
                     + " compiler, which saves processors")
@@ -218,11 +225,15 @@ final class CampaignOptions {
         return etcd;
     }
 
-    /** 0 if there is no limit. */
     boolean hasPackagedJvm() {
         return hasPackagedJvm;
     }
 
+    long warmUpNs() {
+        return warmUpNs;
+    }
+
+    /** 0 if there is no limit. */
     int memoryMib() {
         if (memoryMib != null && memoryMib < 1) {
             throw new IllegalArgumentException("--memory must be a positive number of MiB, such as 256");

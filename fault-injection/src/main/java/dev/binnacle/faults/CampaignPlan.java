@@ -130,8 +130,9 @@ final class CampaignPlan {
                 && scenario.restored().isEmpty()
                 && scenario.goneBack().isEmpty()
                 && !options.hasBackup();
-        if (scenario.neighbours().isEmpty() && options.memoryMib() > 0) {
-            throw new IllegalArgumentException("--memory needs generated clients; add --workloads neighbours");
+        if (scenario.neighbours().isEmpty() && (options.memoryMib() > 0 || options.warmUpNs() > 0)) {
+            throw new IllegalArgumentException((options.memoryMib() > 0 ? "--memory" : "--warm-up")
+                    + " needs generated clients; add --workloads neighbours");
         } else if (!scenario.neighbours().isEmpty() && !isAlone) {
             throw new IllegalArgumentException(
                     "generated clients run alone; leave out other workloads, faults, restores and --backup");

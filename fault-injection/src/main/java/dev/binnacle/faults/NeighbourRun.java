@@ -127,7 +127,8 @@ final class NeighbourRun {
 
     private List<NeighbourOutcome> runNeighbours(CampaignCluster cluster, RunClock clock) {
         try (NeighbourTrials trials = new NeighbourTrials(cluster, clock, statistics)) {
-            results.add(trials.warmUp());
+            phase = "the warm-up";
+            results.add(trials.warmUp(environment.warmUpNs()));
             for (NeighbourKind kind : scenario.neighbours()) {
                 phase = kind.workload();
                 results.add(

@@ -26,18 +26,20 @@ import org.jspecify.annotations.Nullable;
  * @param checkout the directory that contains the launcher
  * @param previous the build with which the members begin; null if the campaign has only one
  * @param memoryMib what a member may take; 0 if there is no limit
+ * @param warmUpNs how long ordinary requests run at full speed before the first generated client
  */
 record TestEnvironment(
         SystemUnderTest system,
         String backend,
         Path checkout,
         @Nullable PreviousBuild previous,
-        int memoryMib) {
+        int memoryMib,
+        long warmUpNs) {
     /** @param root of its checkout or archive */
     record PreviousBuild(Path root, SystemUnderTest system) {}
 
     TestEnvironment(SystemUnderTest system, String backend, Path checkout) {
-        this(system, backend, checkout, null, 0);
+        this(system, backend, checkout, null, 0, 0);
     }
 
     /** The launchers run {@code simulate} for this backend, unless the options ask for more than it can do. */
@@ -104,6 +106,9 @@ record TestEnvironment(
             command.append(" --memory ").append(memoryMib);
         } else if (system.hasPackagedJvm()) {
             command.append(" --packaged-jvm");
+        }
+        if (warmUpNs > 0) {
+            command.append(" --warm-up ").append(warmUpNs / 1_000_000).append("ms");
         }
         command.append(" --backend ").append(backend);
         system.extraFlags().forEach(flag -> command.append(" --member-flag ").append(Shell.quote(flag)));

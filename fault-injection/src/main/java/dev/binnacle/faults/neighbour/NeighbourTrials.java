@@ -21,6 +21,8 @@ public final class NeighbourTrials implements AutoCloseable {
     private static final long ROUND_PAUSE_MS = 25;
     /** The first requests load classes, in the members and here. */
     private static final long WARM_UP_MS = 1_000;
+
+    private static final int WARMING_CLIENTS_PER_MEMBER = 4;
     /** A member still has work when a client has left. */
     private static final long AFTERMATH_MS = 300;
     /** A client pauses for this part of the time limit of a step. */
@@ -39,19 +41,46 @@ public final class NeighbourTrials implements AutoCloseable {
         this.clock = clock;
         this.statistics = statistics;
         this.clients = cluster.members().stream()
-                .map(member -> new WellBehavedClient(
-                        member,
-                        cluster.backend().clientEndpoint(member),
-                        clock,
-                        statistics,
-                        !cluster.system().api().isKubernetes()))
+                .map(member -> newClient(member, member))
                 .toList();
     }
 
-    /** The well-behaved clients get their watches and leases, without a neighbour. */
-    public ValidatorResult warmUp() {
-        return serveDuring(new ServiceRecord("warm-up"), clients, () -> clock.waitMs(WARM_UP_MS))
+    /**
+     * The well-behaved clients get their watches and leases, without a neighbour.
+     *
+     * @param fullSpeedNs so long, further such clients run their rounds without a pause
+     */
+    public ValidatorResult warmUp(long fullSpeedNs) {
+        ServiceRecord record = new ServiceRecord("warm-up");
+        return serveDuring(record, clients, () -> {
+                    runAtFullSpeed(record, fullSpeedNs);
+                    clock.waitMs(WARM_UP_MS);
+                })
                 .result(1, List.of());
+    }
+
+    private void runAtFullSpeed(ServiceRecord record, long durationNs) {
+        long endNs = clock.nowNs() + durationNs;
+        List<CompletableFuture<Void>> loads = new ArrayList<>();
+        for (int number = 0; durationNs > 0 && number < WARMING_CLIENTS_PER_MEMBER * clients.size(); number++) {
+            String member = cluster.members().get(number % clients.size());
+            WellBehavedClient client = newClient(member + " (warming " + number + ")", member);
+            loads.add(CompletableFuture.runAsync(
+                    () -> {
+                        try (client) {
+                            while (clock.nowNs() < endNs) {
+                                client.runRound(record);
+                            }
+                        }
+                    },
+                    threads));
+        }
+        loads.forEach(CompletableFuture::join);
+    }
+
+    private WellBehavedClient newClient(String label, String member) {
+        boolean hasLease = !cluster.system().api().isKubernetes();
+        return new WellBehavedClient(label, cluster.backend().clientEndpoint(member), clock, statistics, hasLease);
     }
 
     /** @param stepNsMax after this time, the neighbour goes on to its next step */
@@ -102,9 +131,7 @@ public final class NeighbourTrials implements AutoCloseable {
             return serveDuring(record, clients, action);
         }
         AtomicBoolean isOver = new AtomicBoolean();
-        String label = member + " (busy, beside " + name + ")";
-        try (var busy =
-                new WellBehavedClient(label, cluster.backend().clientEndpoint(member), clock, statistics, true)) {
+        try (var busy = newClient(member + " (busy, beside " + name + ")", member)) {
             busy.runRound(record); // it connects before the neighbour
             threads.execute(() -> busy.stayBusy(isOver::get));
             return serveDuring(
