@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a large result. It holds only where their records are, so it takes little memory whatever their size.
- * Immutable and thread-safe.
+ * The keys of a large result. It holds only where their records are, so it takes little memory whatever their size. A
+ * sort by value may leave its records in it, if memory is to spare. Immutable and thread-safe.
  */
 public interface StoredKeys {
     int size();

@@ -126,7 +126,7 @@ public final class ClientMemory {
     boolean tryTake(Reservation taker, long sizeBytes, long ownBytes, boolean hasTurn) {
         long limit = sizeBytesMax();
         long keptBytes = keptBytes(taker, limit);
-        if (keptBytes >= limit) {
+        if (keptBytes >= limit && !hasTurn) {
             return false;
         }
         long ownLimit = Math.min(limitOf(taker.connection(), limit), limit - keptBytes);

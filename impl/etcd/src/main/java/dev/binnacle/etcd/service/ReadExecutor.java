@@ -12,7 +12,6 @@ import dev.binnacle.store.command.RangeQuery;
 import dev.binnacle.store.command.TxnOp;
 import dev.binnacle.store.mvcc.View;
 import io.grpc.Status;
-import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -26,9 +25,6 @@ public final class ReadExecutor implements AutoCloseable, Executor {
     private static final int THREADS = 2;
 
     private static final long SMALL_LIMIT_MAX = 100;
-
-    /** More reads of single keys take longer than their way to the pool and back. */
-    private static final int SMALL_OPERATION_COUNT_MAX = 32;
 
     /** In the units of {@link View#metered}: 512 small records. */
     private static final long EVENT_LOOP_WORK_MAX = 1 << 14;
@@ -183,10 +179,7 @@ public final class ReadExecutor implements AutoCloseable, Executor {
         pool.of(this).execute(task);
     }
 
-    private static boolean areSmall(List<TxnOp> operations) {
-        if (operations.size() > SMALL_OPERATION_COUNT_MAX) {
-            return false;
-        }
+    private static boolean areSmall(Iterable<TxnOp> operations) {
         for (TxnOp operation : operations) {
             if (operation instanceof RangeQuery query && !isSmall(query)) {
                 return false;

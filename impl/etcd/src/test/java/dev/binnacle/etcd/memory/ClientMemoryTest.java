@@ -151,6 +151,25 @@ class ClientMemoryTest {
     }
 
     @Test
+    void overdue_writes_of_one_connection_let_another_one_have_its_turn() {
+        loop.freezeTime();
+        ClientMemory writes =
+                new ClientMemory(Share.WRITES, () -> 8 * MIB, MIB, () -> 0, loop.eventLoop(), () -> nowNs);
+        ClientConnection busy = new ClientConnection();
+        List<Reservation> large =
+                Stream.generate(() -> writes.newReservation(busy)).limit(3).toList();
+        large.forEach(write -> write.await(12 * MIB, _ -> events.add("large")));
+        writes.newReservation(new ClientConnection()).await(2 * MIB, _ -> events.add("other"));
+
+        for (Reservation write : large.subList(0, 2)) {
+            advance(ClientMemory.PATIENCE.plusMillis(1));
+            write.close();
+        }
+
+        assertThat(events).containsExactly("large", "large", "other");
+    }
+
+    @Test
     void a_wait_has_no_end_but_that_of_its_call() {
         call("holder", 8 * MIB);
         Reservation waiting = call("waiting", 0);

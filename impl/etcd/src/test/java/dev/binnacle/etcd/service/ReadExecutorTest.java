@@ -15,12 +15,9 @@ import dev.binnacle.etcd.fixture.SteppedCall;
 import dev.binnacle.etcd.fixture.SteppedPool;
 import dev.binnacle.etcd.fixture.SteppedServer;
 import dev.binnacle.store.mvcc.StoreConfig;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Where a read runs: on the event loop, in the pool, or alone because its response is large. */
 class ReadExecutorTest {
@@ -72,19 +69,6 @@ class ReadExecutorTest {
         assertThat(outcomeWithoutPool(rangeRequest("a"), rangeRequest("b"))).isEqualTo("OK");
         assertThat(outcomeWithoutPool(ALL, rangeRequest("b"))).isEqualTo("open");
         assertThat(outcomeWithoutPool(rangeRequest("a"), ALL)).isEqualTo("open");
-    }
-
-    @ParameterizedTest
-    @CsvSource({"32, OK", "33, open"})
-    void a_transaction_of_many_gets_stays_off_the_event_loop(int count, String outcome) {
-        server.reads.isPaused = true;
-        RequestOp get =
-                RequestOp.newBuilder().setRequestRange(rangeRequest("a")).build();
-        TxnRequest txn = TxnRequest.newBuilder()
-                .addAllSuccess(Collections.nCopies(count, get))
-                .build();
-
-        assertThat(server.call(KVGrpc.getTxnMethod(), txn).outcome()).isEqualTo(outcome);
     }
 
     @Test
