@@ -93,7 +93,7 @@ final class CampaignOptions {
             names = "--warm-up",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "with generated clients: first run ordinary requests at full speed for this time")
+            description = "with generated clients: first run each once without a verdict, with this time for a step")
     private long warmUpNs;
 
     @Option(

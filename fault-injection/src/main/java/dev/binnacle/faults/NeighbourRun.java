@@ -64,6 +64,10 @@ final class NeighbourRun {
             cluster.start();
             memory.start(cluster, this::progress);
             ClusterStartup.awaitServing(cluster);
+            if (environment.warmUpNs() > 0) {
+                phase = "the warm-up";
+                NeighbourTrials.rehearse(cluster, scenario.neighbours(), scenario.seed(), environment.warmUpNs());
+            }
             var header =
                     new RunFileWriter.RunHeader(id, title, Instant.now(), scenario, environment, cluster.members());
             RunClock clock = new RunClock();
@@ -127,8 +131,7 @@ final class NeighbourRun {
 
     private List<NeighbourOutcome> runNeighbours(CampaignCluster cluster, RunClock clock) {
         try (NeighbourTrials trials = new NeighbourTrials(cluster, clock, statistics)) {
-            phase = "the warm-up";
-            results.add(trials.warmUp(environment.warmUpNs()));
+            results.add(trials.warmUp());
             for (NeighbourKind kind : scenario.neighbours()) {
                 phase = kind.workload();
                 results.add(

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param checkout the directory that contains the launcher
  * @param previous the build with which the members begin; null if the campaign has only one
  * @param memoryMib what a member may take; 0 if there is no limit
- * @param warmUpNs how long ordinary requests run at full speed before the first generated client
+ * @param warmUpNs the time for each step in a rehearsal of the generated clients; 0 if there is none
  */
 record TestEnvironment(
         SystemUnderTest system,

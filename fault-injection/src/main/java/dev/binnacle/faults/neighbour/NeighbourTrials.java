@@ -1,10 +1,14 @@
 package dev.binnacle.faults.neighbour;
 
+import dev.binnacle.etcd.api.CompactionRequest;
+import dev.binnacle.etcd.api.DeleteRangeRequest;
+import dev.binnacle.faults.client.MemberClient;
 import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.recording.OperationStatistics;
 import dev.binnacle.harness.nemesis.RunClock;
 import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
+import io.grpc.StatusRuntimeException;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,14 +25,15 @@ public final class NeighbourTrials implements AutoCloseable {
     private static final long ROUND_PAUSE_MS = 25;
     /** The first requests load classes, in the members and here. */
     private static final long WARM_UP_MS = 1_000;
-
-    private static final int WARMING_CLIENTS_PER_MEMBER = 4;
     /** A member still has work when a client has left. */
     private static final long AFTERMATH_MS = 300;
     /** A client pauses for this part of the time limit of a step. */
     private static final int PAUSE_DIVISOR = 20;
 
+    private static final long REMOVAL_MS_MAX = 60_000;
+
     private final CampaignCluster cluster;
+    private final String folderPrefix;
     private final RunClock clock;
     private final OperationStatistics statistics;
     private final List<NeighbourOutcome> outcomes = new ArrayList<>();
@@ -37,50 +42,75 @@ public final class NeighbourTrials implements AutoCloseable {
             Executors.newCachedThreadPool(new DefaultThreadFactory("well-behaved", true));
 
     public NeighbourTrials(CampaignCluster cluster, RunClock clock, OperationStatistics statistics) {
+        this(cluster, clock, statistics, "");
+    }
+
+    /** @param folderPrefix keeps the keys of all its clients apart from those of other trials */
+    private NeighbourTrials(
+            CampaignCluster cluster, RunClock clock, OperationStatistics statistics, String folderPrefix) {
         this.cluster = cluster;
+        this.folderPrefix = folderPrefix;
         this.clock = clock;
         this.statistics = statistics;
         this.clients = cluster.members().stream()
-                .map(member -> newClient(member, member))
+                .map(member -> new WellBehavedClient(
+                        folderPrefix + member,
+                        cluster.backend().clientEndpoint(member),
+                        clock,
+                        statistics,
+                        !cluster.system().api().isKubernetes()))
                 .toList();
     }
 
     /**
-     * The well-behaved clients get their watches and leases, without a neighbour.
-     *
-     * @param fullSpeedNs so long, further such clients run their rounds without a pause
+     * Runs these neighbours without judging anything, so that the members have compiled the code for them, and then
+     * removes their keys.
      */
-    public ValidatorResult warmUp(long fullSpeedNs) {
-        ServiceRecord record = new ServiceRecord("warm-up");
-        return serveDuring(record, clients, () -> {
-                    runAtFullSpeed(record, fullSpeedNs);
-                    clock.waitMs(WARM_UP_MS);
-                })
-                .result(1, List.of());
-    }
-
-    private void runAtFullSpeed(ServiceRecord record, long durationNs) {
-        long endNs = clock.nowNs() + durationNs;
-        List<CompletableFuture<Void>> loads = new ArrayList<>();
-        for (int number = 0; durationNs > 0 && number < WARMING_CLIENTS_PER_MEMBER * clients.size(); number++) {
-            String member = cluster.members().get(number % clients.size());
-            WellBehavedClient client = newClient(member + " (warming " + number + ")", member);
-            loads.add(CompletableFuture.runAsync(
-                    () -> {
-                        try (client) {
-                            while (clock.nowNs() < endNs) {
-                                client.runRound(record);
-                            }
-                        }
-                    },
-                    threads));
+    public static void rehearse(CampaignCluster cluster, List<NeighbourKind> kinds, long seed, long stepNsMax) {
+        try (var trials = new NeighbourTrials(cluster, new RunClock(), new OperationStatistics(), "rehearsal-")) {
+            for (NeighbourKind kind : kinds) {
+                trials.run(kind, seed, stepNsMax);
+                trials.removeKeysOf(kind);
+            }
         }
-        loads.forEach(CompletableFuture::join);
     }
 
-    private WellBehavedClient newClient(String label, String member) {
-        boolean hasLease = !cluster.system().api().isKubernetes();
-        return new WellBehavedClient(label, cluster.backend().clientEndpoint(member), clock, statistics, hasLease);
+    private KeyRequests requestsOf(NeighbourKind kind) {
+        return new KeyRequests(folderPrefix + "bad" + kind.ordinal());
+    }
+
+    /** A store for Kubernetes alone can neither delete a range nor compact, and keeps them. */
+    private void removeKeysOf(NeighbourKind kind) {
+        if (cluster.system().api().isKubernetes()) {
+            return;
+        }
+        KeyRequests keys = requestsOf(kind);
+        try (var client = new MemberClient(
+                cluster.backend().clientEndpoint(cluster.members().getFirst()))) {
+            long revision = client.keyValueStub(REMOVAL_MS_MAX)
+                    .deleteRange(DeleteRangeRequest.newBuilder()
+                            .setKey(keys.key(""))
+                            .setRangeEnd(keys.end())
+                            .build())
+                    .getHeader()
+                    .getRevision();
+            client.keyValueStub(REMOVAL_MS_MAX)
+                    .compact(CompactionRequest.newBuilder()
+                            .setRevision(revision)
+                            .setPhysical(true)
+                            .build());
+        } catch (StatusRuntimeException e) {
+            throw new IllegalStateException(
+                    "the store failed after the warm-up with " + kind.workload() + ": " + e.getMessage()
+                            + "; run it without --warm-up",
+                    e);
+        }
+    }
+
+    /** The well-behaved clients get their watches and leases, without a neighbour. */
+    public ValidatorResult warmUp() {
+        return serveDuring(new ServiceRecord("warm-up"), clients, () -> clock.waitMs(WARM_UP_MS))
+                .result(1, List.of());
     }
 
     /** @param stepNsMax after this time, the neighbour goes on to its next step */
@@ -98,8 +128,7 @@ public final class NeighbourTrials implements AutoCloseable {
                 .orElse("");
         long startNs = clock.nowNs();
         NeighbourCalls calls = new NeighbourCalls(stepNsMax, () -> cluster.isRunning(member));
-        NeighbourClient neighbour =
-                new NeighbourClient(shape, new KeyRequests("bad" + kind.ordinal()), calls, isKubernetes);
+        NeighbourClient neighbour = new NeighbourClient(shape, requestsOf(kind), calls, isKubernetes);
         ServiceRecord record = serveWithBusyClientAt(member, kind.workload(), () -> {
             try (calls) {
                 neighbour.run(cluster.backend().clientEndpoint(member), stepNsMax / PAUSE_DIVISOR);
@@ -131,7 +160,9 @@ public final class NeighbourTrials implements AutoCloseable {
             return serveDuring(record, clients, action);
         }
         AtomicBoolean isOver = new AtomicBoolean();
-        try (var busy = newClient(member + " (busy, beside " + name + ")", member)) {
+        String label = folderPrefix + member + " (busy, beside " + name + ")";
+        try (var busy =
+                new WellBehavedClient(label, cluster.backend().clientEndpoint(member), clock, statistics, true)) {
             busy.runRound(record); // it connects before the neighbour
             threads.execute(() -> busy.stayBusy(isOver::get));
             return serveDuring(
