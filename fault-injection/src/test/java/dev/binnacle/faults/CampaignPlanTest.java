@@ -57,6 +57,13 @@ class CampaignPlanTest {
     }
 
     @Test
+    void a_warm_up_needs_generated_clients() throws IOException {
+        assertThat(planOfKine("--warm-up=5s", "--workloads=neighbours")).hasSize(1);
+        assertThatThrownBy(() -> planOfKine("--warm-up=5s", "--seed=1"))
+                .hasMessage("--warm-up needs generated clients; add --workloads neighbours");
+    }
+
+    @Test
     void the_default_campaign_uses_all_of_the_api_in_one_run() throws IOException {
         assertThat(plan("name etcd\nstart etcd {client}".getBytes(StandardCharsets.UTF_8)))
                 .singleElement()
