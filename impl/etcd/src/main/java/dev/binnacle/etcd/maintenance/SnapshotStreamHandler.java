@@ -1,5 +1,6 @@
 package dev.binnacle.etcd.maintenance;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import dev.binnacle.etcd.api.SnapshotRequest;
 import dev.binnacle.etcd.api.SnapshotResponse;
@@ -65,9 +66,8 @@ final class SnapshotStreamHandler {
     private final class SnapshotStreamCall implements StreamingCall.RequestListener<SnapshotRequest> {
         private final StreamingCall<SnapshotResponse> stream;
         private final UnreadResponses buffers;
-        private final MessageDigest hash = sha256();
         private @Nullable SnapshotCursor paused;
-        private List<Chunk> unsent = List.of();
+        private List<SnapshotResponse> unsent = List.of();
 
         SnapshotStreamCall(StreamingCall<SnapshotResponse> stream) {
             this.stream = stream;
@@ -139,32 +139,25 @@ final class SnapshotStreamHandler {
 
         private void sendAndRead(SnapshotCursor cursor) {
             buffers.reservation().setWaitingForClient(false);
-            List<Chunk> chunks = unsent;
+            List<SnapshotResponse> chunks = unsent;
             unsent = List.of();
-            if (cursor.isDone()) {
+            if (cursor.isDone) {
                 cursor.close();
-                chunks.forEach(chunk -> hashAndSend(cursor, chunk));
-                stream.send(cursor.responseOf(new Chunk(hash.digest(), 0)));
+                chunks.forEach(stream::send);
                 metrics.recordSnapshot(cursor.startNs);
                 stream.close(Status.OK);
             } else {
                 read(cursor);
-                chunks.forEach(chunk -> hashAndSend(cursor, chunk));
+                chunks.forEach(stream::send);
             }
-        }
-
-        /** The hash is computed here, while the other thread reads the next chunks. */
-        private void hashAndSend(SnapshotCursor cursor, Chunk chunk) {
-            hash.update(chunk.bytes);
-            stream.send(cursor.responseOf(chunk));
         }
 
         private void read(SnapshotCursor cursor) {
             try {
                 stream.runOn(readExecutor.of(stream.connection()), () -> {
                     try {
-                        List<Chunk> chunks = new ArrayList<>();
-                        while (chunks.size() < CHUNKS_PER_READ && !cursor.isDone()) {
+                        List<SnapshotResponse> chunks = new ArrayList<>();
+                        while (chunks.size() < CHUNKS_PER_READ && !cursor.isDone) {
                             chunks.add(cursor.next());
                         }
                         stream.onEventLoop(() -> stream.inTurn(() -> onChunks(cursor, chunks)));
@@ -183,7 +176,7 @@ final class SnapshotStreamHandler {
             }
         }
 
-        private void onChunks(SnapshotCursor cursor, List<Chunk> chunks) {
+        private void onChunks(SnapshotCursor cursor, List<SnapshotResponse> chunks) {
             unsent = chunks;
             continueOrPause(cursor);
         }
@@ -198,17 +191,6 @@ final class SnapshotStreamHandler {
         }
     }
 
-    /** @param remainingBytes of the copy, after these bytes */
-    private record Chunk(byte[] bytes, long remainingBytes) {}
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every Java platform has SHA-256", e);
-        }
-    }
-
     /**
      * The progress of one copy. Used alternately by the event loop of the connection and a thread of the {@link
      * ReadExecutor}.
@@ -216,8 +198,10 @@ final class SnapshotStreamHandler {
     private static final class SnapshotCursor {
         private final DatabaseCopy copy;
         private final UnreadResponses buffers;
+        private final MessageDigest hash = sha256();
         private final long startNs = System.nanoTime();
         private long remainingBytes;
+        private boolean isDone;
 
         SnapshotCursor(DatabaseCopy copy, UnreadResponses buffers) {
             this.buffers = buffers;
@@ -225,25 +209,32 @@ final class SnapshotStreamHandler {
             this.remainingBytes = copy.sizeBytes();
         }
 
-        boolean isDone() {
-            return remainingBytes == 0;
-        }
-
-        Chunk next() throws IOException {
-            byte[] bytes = new byte[(int) Math.min(CHUNK_BYTES, remainingBytes)];
-            int sizeBytes = copy.bytes().readNBytes(bytes, 0, bytes.length);
-            remainingBytes -= sizeBytes;
-            if (sizeBytes < bytes.length) {
-                throw new IOException("the file ends " + remainingBytes + " bytes early");
+        private static MessageDigest sha256() {
+            try {
+                return MessageDigest.getInstance("SHA-256");
+            } catch (NoSuchAlgorithmException e) {
+                throw new AssertionError("every Java platform has SHA-256", e);
             }
-            return new Chunk(bytes, remainingBytes);
         }
 
-        /** On any thread. */
-        SnapshotResponse responseOf(Chunk chunk) {
+        SnapshotResponse next() throws IOException {
+            byte[] chunk;
+            if (remainingBytes == 0) {
+                chunk = hash.digest();
+                isDone = true;
+            } else {
+                chunk = new byte[(int) Math.min(CHUNK_BYTES, remainingBytes)];
+                int sizeBytes = copy.bytes().readNBytes(chunk, 0, chunk.length);
+                remainingBytes -= sizeBytes;
+                if (sizeBytes < chunk.length) {
+                    throw new IOException("the file ends " + remainingBytes + " bytes early");
+                }
+                hash.update(chunk);
+            }
+            ByteString blob = UnsafeByteOperations.unsafeWrap(chunk); // the array is not modified any more
             return SnapshotResponse.newBuilder()
-                    .setRemainingBytes(chunk.remainingBytes)
-                    .setBlob(UnsafeByteOperations.unsafeWrap(chunk.bytes)) // the array is not modified any more
+                    .setRemainingBytes(remainingBytes)
+                    .setBlob(blob)
                     .setVersion(copy.version())
                     .build();
         }
