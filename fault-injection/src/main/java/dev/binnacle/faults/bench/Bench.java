@@ -9,19 +9,18 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
  * Measures several systems in rounds of {@link Turn}s, so that a drift of the machine affects all of them. Each round
  * has new clusters, because two clusters of one build differ in speed, and the rounds of one cluster would hide that.
+ * Only the many short measurements of calls run {@link SideBySide} instead.
  */
 final class Bench {
     /** For the puts of a new cluster, and again for its ranges. */
     private static final long WARM_UP_NS = 10_000_000_000L;
 
     private static final long IDLE_CHECK_NS = 200_000_000L;
-    private static final int IDLE_CHECKS_MAX = 100;
 
     private final List<BenchSystem> systems;
     private final BenchPlan plan;
@@ -64,22 +63,44 @@ final class Bench {
                 take(new Turn(system, List.of(KubernetesTraffic.clientWarmUp())));
             }
         }
+        List<Experiment> inTurns = new ArrayList<>();
+        for (Experiment experiment : experiments) {
+            switch (experiment.procedure()) {
+                case Experiment.Steps _ -> inTurns.add(experiment);
+                case Experiment.JointSteps steps -> measureSideBySide(experiment, steps, lastRound);
+            }
+        }
         while (roundCount < lastRound) {
             roundCount++;
-            for (Turn turn : Turn.ofRound(roundCount, systems, experiments)) {
+            for (Turn turn : Turn.ofRound(roundCount, systems, inTurns)) {
                 take(turn);
             }
         }
     }
 
+    private void measureSideBySide(Experiment experiment, Experiment.JointSteps steps, int lastRound)
+            throws IOException, InterruptedException {
+        try (SideBySide all = new SideBySide(roundCount + 1, lastRound, this::publish)) {
+            for (BenchSystem system : systems) {
+                BenchCluster cluster = start(system, experiment);
+                all.add(new SideBySide.Side(cluster, new CaseRecorder(cluster, plan, 0, this::nowNs)));
+            }
+            steps.run(all);
+        }
+    }
+
+    private BenchCluster start(BenchSystem system, Experiment experiment) throws IOException {
+        return BenchCluster.start(
+                MemoryLock.appliesTo(experiment) ? system.withLockedMemory() : system,
+                experiment.memberCount() == 1 ? 1 : plan.memberCount(),
+                experiment.usesTls() && plan.store() == null,
+                Objects.requireNonNullElse(experiment.delays(), delays),
+                data.resolve(system.name()));
+    }
+
     private void take(Turn turn) throws IOException, InterruptedException {
         Experiment first = turn.experiments().get(0);
-        try (BenchCluster cluster = BenchCluster.start(
-                MemoryLock.appliesTo(first) ? turn.system().withLockedMemory() : turn.system(),
-                first.memberCount() == 1 ? 1 : plan.memberCount(),
-                first.usesTls() && plan.store() == null,
-                Objects.requireNonNullElse(first.delays(), delays),
-                data.resolve(turn.system().name()))) {
+        try (BenchCluster cluster = start(turn.system(), first)) {
             if (first.sharesCluster()) {
                 measureWhenWarm(turn.experiments(), cluster);
             } else {
@@ -95,7 +116,7 @@ final class Bench {
             cluster.compact(); // every system starts with the same amount of data
         }
         for (Experiment experiment : experiments) {
-            awaitIdle(cluster.pids());
+            ResourceUsage.awaitIdle(cluster.pids(), IDLE_CHECK_NS);
             measure(experiment, cluster);
         }
         cluster.requireWorking();
@@ -126,17 +147,6 @@ final class Bench {
         }
     }
 
-    /** Members go on working after a compaction or a load, which must not count for the next case. */
-    private static void awaitIdle(List<Long> pids) throws IOException, InterruptedException {
-        for (int check = 0; check < IDLE_CHECKS_MAX; check++) {
-            long beforeNs = ResourceUsage.of(pids).cpuNs();
-            TimeUnit.NANOSECONDS.sleep(IDLE_CHECK_NS);
-            if (ResourceUsage.of(pids).cpuNs() - beforeNs <= IDLE_CHECK_NS / 4) {
-                return;
-            }
-        }
-    }
-
     private static void run(Experiment experiment, BenchCluster cluster, CaseRecorder recorder)
             throws IOException, InterruptedException {
         try {
@@ -153,6 +163,10 @@ final class Bench {
     private void measure(Experiment experiment, BenchCluster cluster) throws IOException, InterruptedException {
         CaseRecorder recorder = new CaseRecorder(cluster, plan, roundCount, this::nowNs);
         run(experiment, cluster, recorder);
+        publish(recorder);
+    }
+
+    private void publish(CaseRecorder recorder) throws IOException {
         for (LatencyHistogram histogram : recorder.histograms()) {
             writer.latency(histogram);
         }

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Times each kind of call through etcd's client for Go. One cluster passes through several stages, so that its members
+ * Times each kind of call through etcd's client for Go. Each cluster passes through several stages, so that its members
  * stay warm. Reads come before writes, because the quicker store writes more, and would then have more to read.
  */
 final class CallExperiments {
@@ -74,6 +74,12 @@ final class CallExperiments {
     /** So long the first calls of a kind are timed, unless {@code --seconds} is shorter. */
     private static final long FIRST_CALLS_NS = 200_000_000;
 
+    /** The length of a window of the warm-up, in measurements. In a shorter one, the noise would end it. */
+    private static final int WINDOW_FACTOR = 5;
+
+    /** For so many measurements, the calls of a new cluster run before that, since they share most of their code. */
+    private static final int NEW_CLUSTER_FACTOR = 60;
+
     private static final int SMALL_KEY_COUNT = 1_000;
     private static final int LARGE_KEY_COUNT = 100_000;
 
@@ -109,13 +115,14 @@ final class CallExperiments {
     private record Stage(Setting setting, List<String> preparation, List<Call> calls) {}
 
     private final GoClient client;
-    private final BenchCluster cluster;
-    private final CaseRecorder recorder;
+    private final SideBySide systems;
+    private final long measureNs;
+    private boolean isNew = true;
 
-    private CallExperiments(GoClient client, BenchCluster cluster, CaseRecorder recorder) {
+    private CallExperiments(GoClient client, SideBySide systems) {
         this.client = client;
-        this.cluster = cluster;
-        this.recorder = recorder;
+        this.systems = systems;
+        this.measureNs = systems.sides().getFirst().recorder().measureNs();
     }
 
     static List<Experiment> all(GoClient client) {
@@ -144,11 +151,8 @@ final class CallExperiments {
         List<BenchCase> cases = stages.stream()
                 .flatMap(stage -> stage.calls.stream().map(stage.setting::caseOf))
                 .toList();
-        return new Experiment(
-                cases,
-                BenchPlan.MEMBER_COUNT,
-                usesTls,
-                (cluster, recorder) -> new CallExperiments(client, cluster, recorder).passThrough(stages));
+        Experiment.JointSteps steps = systems -> new CallExperiments(client, systems).passThrough(stages);
+        return new Experiment(cases, BenchPlan.MEMBER_COUNT, usesTls, null, steps);
     }
 
     private void passThrough(List<Stage> stages) throws IOException, InterruptedException {
@@ -162,39 +166,72 @@ final class CallExperiments {
     }
 
     private List<Call> selectedCalls(Stage stage) {
+        CaseRecorder recorder = systems.sides().getFirst().recorder();
         return stage.calls.stream()
                 .filter(call -> recorder.isSelected(stage.setting.caseOf(call)))
                 .toList();
     }
 
-    /**
-     * The first calls of all kinds come before any warm-up, which would also warm the code that they share. All
-     * warm-ups come before any measurement, because the compilers go on for seconds after the cost has levelled off.
-     */
+    /** The first calls of all kinds come before any warm-up, which would also warm the code that they share. */
     private void measure(Stage stage) throws IOException, InterruptedException {
-        Setting setting = stage.setting;
-        BenchMember member = setting == Setting.FOLLOWER ? cluster.follower() : recorder.target();
-        if (!stage.preparation.isEmpty()) {
-            List<String> flags = new ArrayList<>(stage.preparation);
-            flags.add("-objects=" + setting.keyCount);
-            client.run(cluster, List.of(member), 0, flags);
+        for (SideBySide.Side side : systems.sides()) {
+            prepare(side, stage);
         }
         List<Call> calls = selectedCalls(stage);
-        List<LoadResult> firsts = new ArrayList<>();
-        for (Call call : calls) {
-            firsts.add(repeat(member, setting, call, Math.min(FIRST_CALLS_NS, recorder.measureNs())));
+        List<LoadResult> firsts = repeatEach(stage.setting, calls, Math.min(FIRST_CALLS_NS, measureNs));
+        if (isNew && !calls.isEmpty()) {
+            isNew = false;
+            repeatEach(stage.setting, calls, NEW_CLUSTER_FACTOR * measureNs / calls.size());
         }
-        List<CaseRecorder.Task> measurements = new ArrayList<>();
         for (Call call : calls) {
-            measurements.add(recorder.warmUpFor(
-                    setting.caseOf(call), firsts.removeFirst(), (warmUpNs, ns) -> repeat(member, setting, call, ns)));
-        }
-        for (CaseRecorder.Task measurement : measurements) {
-            measurement.run();
+            List<CaseRecorder.Task> measurements = new ArrayList<>();
+            for (SideBySide.Side side : systems.sides()) {
+                CaseRecorder.Load load = (warmUpNs, ns) -> repeat(side, stage.setting, call, ns);
+                side.recorder().noteFirstResult(firsts.removeFirst());
+                side.recorder().warmUp(WINDOW_FACTOR * measureNs, load);
+                measurements.add(() -> side.recorder().recordLoad(stage.setting.caseOf(call), 0, load));
+            }
+            systems.measureInTurns(measurements);
         }
     }
 
-    private LoadResult repeat(BenchMember member, Setting setting, Call call, long durationNs)
+    private void prepare(SideBySide.Side side, Stage stage) throws IOException, InterruptedException {
+        if (!stage.preparation.isEmpty()) {
+            List<String> flags = new ArrayList<>(stage.preparation);
+            flags.add("-objects=" + stage.setting.keyCount);
+            run(side, stage.setting, 0, flags);
+        }
+    }
+
+    /** The results of the first call on each side, then those of the second, and so on. */
+    private List<LoadResult> repeatEach(Setting setting, List<Call> calls, long durationNs)
+            throws IOException, InterruptedException {
+        List<LoadResult> results = new ArrayList<>();
+        for (Call call : calls) {
+            for (SideBySide.Side side : systems.sides()) {
+                results.add(repeat(side, setting, call, durationNs));
+            }
+        }
+        return results;
+    }
+
+    private List<String> run(SideBySide.Side side, Setting setting, long durationNs, List<String> flags)
+            throws IOException, InterruptedException {
+        BenchCluster cluster = side.cluster();
+        try {
+            BenchMember member = setting == Setting.FOLLOWER
+                    ? cluster.follower()
+                    : side.recorder().target();
+            return client.run(cluster, List.of(member), durationNs, flags);
+        } catch (IOException e) {
+            throw new IOException(
+                    cluster.system().name() + " failed with " + flags + ": " + e.getMessage()
+                            + "; --cases selects other cases",
+                    e);
+        }
+    }
+
+    private LoadResult repeat(SideBySide.Side side, Setting setting, Call call, long durationNs)
             throws IOException, InterruptedException {
         List<String> flags = List.of(
                 "-call=" + call.name(),
@@ -203,7 +240,7 @@ final class CallExperiments {
                 "-objects=" + setting.keyCount,
                 "-shuffled=" + (setting == Setting.SHUFFLED),
                 "-login=" + (setting == Setting.LOGIN));
-        return resultOf(client.run(cluster, List.of(member), durationNs, flags));
+        return resultOf(run(side, setting, durationNs, flags));
     }
 
     /** The last call may end long after the duration, so the rate is that of the time which has elapsed. */

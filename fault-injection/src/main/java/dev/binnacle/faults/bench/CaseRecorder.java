@@ -19,10 +19,11 @@ final class CaseRecorder {
 
     private final BenchCluster cluster;
     private final BenchPlan plan;
-    private final int round;
     private final LongSupplier runTimeNs;
     private final List<Measurement> measurements = new ArrayList<>();
     private final List<LatencyHistogram> histograms = new ArrayList<>();
+
+    private int round;
 
     /** What is known of the conditions of the last load, which hold for all cases that it has measured. */
     private final Map<Metric, Double> conditions = new EnumMap<>(Metric.class);
@@ -43,6 +44,13 @@ final class CaseRecorder {
         this.plan = plan;
         this.round = round;
         this.runTimeNs = runTimeNs;
+    }
+
+    /** Forgets the measurements so far, but not the conditions of the last load. */
+    void startRound(int next) {
+        round = next;
+        measurements.clear();
+        histograms.clear();
     }
 
     long measureNs() {
@@ -83,19 +91,9 @@ final class CaseRecorder {
         recordLoad(benchCase, payloadBytes, load);
     }
 
-    /**
-     * Warms the members up now, and returns the task that records the load as {@link #recordLoad} does.
-     *
-     * @param first the result of this load before any warm-up
-     */
-    Task warmUpFor(BenchCase benchCase, LoadResult first, Load load) throws IOException, InterruptedException {
-        warmUp(measureNs(), load);
+    /** The next measurements also have the rate that their load had before any warm-up. */
+    void noteFirstResult(LoadResult first) {
         conditions.put(Metric.FIRST_PER_SECOND, first.perSecond());
-        Map<Metric, Double> ofThisLoad = Map.copyOf(conditions);
-        return () -> {
-            conditions.putAll(ofThisLoad);
-            recordLoad(benchCase, 0, load);
-        };
     }
 
     /**

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures some cases on one cluster, once in each round.
+ * Measures some cases, once in each round.
  *
  * @param memberCount of the new cluster that each round gets, or {@link #WARM_CLUSTER}
  * @param delays of that cluster; null for those of the command line
@@ -16,7 +16,7 @@ record Experiment(
         int memberCount,
         boolean usesTls,
         @Nullable Delays delays,
-        Steps steps) {
+        Procedure procedure) {
     /** The experiment shares three members with others of its round, after a warm-up. */
     static final int WARM_CLUSTER = 0;
 
@@ -28,13 +28,31 @@ record Experiment(
         this(cases, memberCount, usesTls, null, steps);
     }
 
+    Experiment(List<BenchCase> cases, int memberCount, boolean usesTls, @Nullable Delays delays, Steps steps) {
+        this(cases, memberCount, usesTls, delays, (Procedure) steps);
+    }
+
+    /** @throws ClassCastException if the experiment has {@link JointSteps} */
+    Steps steps() {
+        return (Steps) procedure;
+    }
+
     boolean sharesCluster() {
         return memberCount == WARM_CLUSTER;
     }
 
+    sealed interface Procedure {}
+
+    /** One round of one system, while no other cluster runs. */
     @FunctionalInterface
-    interface Steps {
+    non-sealed interface Steps extends Procedure {
         void run(BenchCluster cluster, CaseRecorder recorder) throws IOException, InterruptedException;
+    }
+
+    /** All rounds of all systems. */
+    @FunctionalInterface
+    non-sealed interface JointSteps extends Procedure {
+        void run(SideBySide systems) throws IOException, InterruptedException;
     }
 
     /** A case that consists of one long operation. */

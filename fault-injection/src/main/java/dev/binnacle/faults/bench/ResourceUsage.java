@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The resources that processes have used since their start, read from {@code /proc}.
@@ -21,6 +22,7 @@ record ResourceUsage(
     private static final long TICK_NS = 10_000_000L;
 
     private static final long PAGE_BYTES = 4096;
+    private static final int IDLE_CHECKS_MAX = 100;
 
     /** The numbers of utime and cutime in /proc/PID/stat. The system time follows each. */
     private static final int OWN_TIMES_FIELD = 14;
@@ -49,6 +51,17 @@ record ResourceUsage(
                     .sum();
         }
         return new ResourceUsage(cpuNs, rssBytes, anonymousBytesMax, writtenBytes, majorFaultCount, machineCpuTimeNs());
+    }
+
+    /** Members go on working after a compaction or a load, which must not count for the next case. */
+    static void awaitIdle(Collection<Long> pids, long checkNs) throws IOException, InterruptedException {
+        for (int check = 0; check < IDLE_CHECKS_MAX; check++) {
+            long beforeNs = of(pids).cpuNs();
+            TimeUnit.NANOSECONDS.sleep(checkNs);
+            if (of(pids).cpuNs() - beforeNs <= checkNs / 4) {
+                return;
+            }
+        }
     }
 
     /** The processor time of this process and of its children that have ended, such as a program that sent a load. */
