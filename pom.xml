@@ -35,6 +35,7 @@
     <module>impl/etcd</module>
     <module>impl/diagnosis</module>
     <module>impl/translation</module>
+    <module>impl/cluster</module>
     <module>spec</module>
     <module>impl/config</module>
     <module>impl/datadir</module>
@@ -76,6 +77,7 @@
     <grpc.version>1.86.0</grpc.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>3.3.1</jackson.version>
+    <jackson-annotations.version>2.23</jackson-annotations.version>
     <jspecify.version>1.0.1</jspecify.version>
     <logback.version>1.6.10</logback.version>
     <netty.version>4.2.22.Final</netty.version>
@@ -259,6 +261,11 @@
       </dependency>
       <dependency>
         <groupId>dev.binnacle</groupId>
+        <artifactId>binnacle-cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.binnacle</groupId>
         <artifactId>binnacle-translation</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -394,6 +401,17 @@
         <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
         <version>${jackson.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>tools.jackson.core</groupId>
+        <artifactId>jackson-databind</artifactId>
+        <version>${jackson.version}</version>
+      </dependency>
+      <!-- Jackson 3 keeps the annotations of Jackson 2, and Testcontainers names an older version of them. -->
+      <dependency>
+        <groupId>com.fasterxml.jackson.core</groupId>
+        <artifactId>jackson-annotations</artifactId>
+        <version>${jackson-annotations.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

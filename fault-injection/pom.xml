@@ -25,7 +25,7 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-local-cluster</artifactId>
+      <artifactId>binnacle-cluster</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>

@@ -45,7 +45,7 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-local-cluster</artifactId>
+      <artifactId>binnacle-cluster</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

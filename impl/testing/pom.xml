@@ -81,7 +81,7 @@
     </dependency>
     <dependency>
       <groupId>dev.binnacle</groupId>
-      <artifactId>binnacle-local-cluster</artifactId>
+      <artifactId>binnacle-cluster</artifactId>
       <optional>true</optional>
     </dependency>
     <dependency>

@@ -3,24 +3,19 @@ package dev.binnacle.faults;
 import dev.binnacle.checker.etcd.EtcdResponse;
 import dev.binnacle.checker.etcd.InitialState;
 import dev.binnacle.etcd.api.LeaseLeasesRequest;
-import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.faults.client.CallResult;
 import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.store.StoreApi;
 import dev.binnacle.faults.store.StoreFile;
-import dev.binnacle.local.ManagedProcess;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Waits until a new cluster serves requests. */
 final class ClusterStartup {
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(90);
-    private static final long POLL_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final long CALL_TIMEOUT_MS = 2_000;
     private static final long INITIAL_READ_TIMEOUT_MS = 30_000;
 
@@ -28,40 +23,18 @@ final class ClusterStartup {
 
     /** Returns when each member has answered a linearizable read. */
     static void awaitServing(CampaignCluster cluster) throws IOException {
-        long startNs = System.nanoTime();
-        for (String member : cluster.members()) {
-            while (!isServing(cluster, member)) {
-                boolean isTimedOut = System.nanoTime() - startNs > TIMEOUT_NS;
-                if (isTimedOut || !cluster.isRunning(member)) {
-                    throw new IOException(member
-                            + (isTimedOut ? " did not serve requests within 90 s" : " ended during its start")
-                            + hint(cluster.system().store()) + "; end of its log:\n"
-                            + ManagedProcess.endOfLog(cluster.log(member)));
-                }
-                LockSupport.parkNanos(POLL_INTERVAL_NS);
-            }
-        }
-    }
-
-    private static boolean isServing(CampaignCluster cluster, String member) {
         try {
-            cluster.client(member)
-                    .keyValueStub(CALL_TIMEOUT_MS)
-                    .range(RangeRequest.newBuilder()
-                            .setKey(com.google.protobuf.ByteString.copyFromUtf8("/registry/startup"))
-                            .build());
-            return true;
-        } catch (StatusRuntimeException e) {
-            cluster.client(member).resetConnectBackoff();
-            return false;
+            cluster.awaitReady(TIMEOUT);
+        } catch (IOException e) {
+            StoreFile store = cluster.system().store();
+            if (store == null) {
+                throw e;
+            }
+            throw new IOException(
+                    e.getMessage() + "\nThe start command runs in " + store.folder()
+                            + ", and must stay in the foreground and listen on {client} without TLS.",
+                    e);
         }
-    }
-
-    private static String hint(@Nullable StoreFile store) {
-        return store == null
-                ? ""
-                : "; the start command runs in " + store.folder()
-                        + ", and must stay in the foreground and listen on {client} without TLS";
     }
 
     /** Reads what the store contains before the load, such as a key for health checks. */
@@ -79,7 +52,7 @@ final class ClusterStartup {
         try {
             return cluster
                     .client(cluster.members().get(0))
-                    .leaseStub(CALL_TIMEOUT_MS)
+                    .lease(CALL_TIMEOUT_MS)
                     .leaseLeases(LeaseLeasesRequest.getDefaultInstance())
                     .getLeasesList()
                     .stream()

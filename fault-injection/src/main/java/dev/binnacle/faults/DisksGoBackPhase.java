@@ -209,7 +209,7 @@ final class DisksGoBackPhase {
                         member,
                         key,
                         cluster.client(member)
-                                .keyValueStub(CALL_TIMEOUT_MS)
+                                .kv(CALL_TIMEOUT_MS)
                                 .put(put)
                                 .getHeader()
                                 .getRevision()));
@@ -225,8 +225,7 @@ final class DisksGoBackPhase {
                 .setRangeEnd(ByteString.copyFromUtf8(PREFIX_END))
                 .build();
         return call(member, () -> {
-            RangeResponse response =
-                    cluster.client(member).keyValueStub(CALL_TIMEOUT_MS).range(all);
+            RangeResponse response = cluster.client(member).kv(CALL_TIMEOUT_MS).range(all);
             Map<String, Long> found = new TreeMap<>();
             response.getKvsList().forEach(each -> found.put(each.getKey().toStringUtf8(), each.getModRevision()));
             check.onRead(member, response.getHeader().getRevision(), found);

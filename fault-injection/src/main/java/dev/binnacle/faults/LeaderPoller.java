@@ -1,6 +1,6 @@
 package dev.binnacle.faults;
 
-import dev.binnacle.etcd.api.StatusResponse;
+import dev.binnacle.cluster.ClusterStatus;
 import dev.binnacle.faults.cluster.CampaignCluster;
 import dev.binnacle.faults.cluster.MemberBuilds;
 import dev.binnacle.harness.nemesis.RunClock;
@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -48,33 +47,23 @@ final class LeaderPoller implements AutoCloseable {
     }
 
     private void poll() {
-        String currentLeader = null;
-        long highestTerm = -1;
-        Map<String, StatusResponse> statuses = new HashMap<>();
         Map<String, MemberBuilds.BuildAge> buildsBefore = builds();
-        for (String member : cluster.members()) {
-            StatusResponse status = cluster.isRunning(member) && !isClosed ? cluster.status(member) : null;
-            boolean isLeader = status != null
-                    && status.getLeader() != 0
-                    && status.getLeader() == status.getHeader().getMemberId();
-            if (status != null) {
-                statuses.put(member, status);
-            }
-            if (status != null && isLeader && status.getRaftTerm() > highestTerm) {
-                currentLeader = member;
-                highestTerm = status.getRaftTerm();
-            }
+        ClusterStatus status = cluster.status();
+        // A store without Raft has no leader to show.
+        Optional<Integer> found =
+                status.leader().filter(member -> status.of(member).getLeader() != 0);
+        if (found.isPresent() && buildsBefore.equals(builds())) {
+            noteBuildOfLeader(found.get(), status);
         }
-        if (currentLeader != null && buildsBefore.equals(builds())) {
-            noteBuildOfLeader(currentLeader, statuses);
-        }
+        String currentLeader = found.map(CampaignCluster::nameOf).orElse(null);
+        long highestTerm = found.map(member -> status.of(member).getRaftTerm()).orElse(term);
         boolean isChanged =
                 currentLeader == null ? leader != null : !currentLeader.equals(leader) || highestTerm != term;
         if (isChanged) {
             addSample(currentLeader, highestTerm);
         }
         leader = currentLeader;
-        term = currentLeader == null ? term : highestTerm;
+        term = highestTerm;
     }
 
     private Map<String, MemberBuilds.BuildAge> builds() {
@@ -84,14 +73,12 @@ final class LeaderPoller implements AutoCloseable {
         return byMember;
     }
 
-    private void noteBuildOfLeader(String currentLeader, Map<String, StatusResponse> statuses) {
-        long leaderId = Objects.requireNonNull(statuses.get(currentLeader)).getLeader();
+    private void noteBuildOfLeader(int currentLeader, ClusterStatus status) {
         cluster.builds()
                 .ifPresent(builds -> builds.noteLeader(
-                        builds.of(currentLeader),
-                        statuses.entrySet().stream()
-                                .filter(each -> each.getValue().getLeader() == leaderId)
-                                .map(each -> builds.of(each.getKey()))
+                        builds.of(CampaignCluster.nameOf(currentLeader)),
+                        status.ledBy(currentLeader).stream()
+                                .map(member -> builds.of(CampaignCluster.nameOf(member)))
                                 .toList()));
     }
 

@@ -283,7 +283,7 @@ final class RecoveryPhase {
             try {
                 return Optional.of(cluster
                         .client(member)
-                        .leaseStub(CALL_TIMEOUT_MS)
+                        .lease(CALL_TIMEOUT_MS)
                         .leaseLeases(LeaseLeasesRequest.getDefaultInstance())
                         .getLeasesList()
                         .stream()
@@ -329,7 +329,7 @@ final class RecoveryPhase {
 
     private ReplicaCheck.ReplicaHash hash(String member) {
         HashKVResponse response = cluster.client(member)
-                .maintenanceStub(CALL_TIMEOUT_MS)
+                .maintenance(CALL_TIMEOUT_MS)
                 .hashKV(HashKVRequest.newBuilder().setRevision(lastRevision).build());
         return new ReplicaCheck.ReplicaHash(
                 Integer.toUnsignedLong(response.getHash()), response.getCompactRevision(), lastRevision);

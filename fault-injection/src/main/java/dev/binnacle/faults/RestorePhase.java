@@ -177,9 +177,8 @@ final class RestorePhase {
     }
 
     private void saveSnapshot(String member) throws IOException {
-        Iterator<SnapshotResponse> chunks = cluster.client(member)
-                .maintenanceStub(SNAPSHOT_TIMEOUT_MS)
-                .snapshot(SnapshotRequest.getDefaultInstance());
+        Iterator<SnapshotResponse> chunks =
+                cluster.client(member).maintenance(SNAPSHOT_TIMEOUT_MS).snapshot(SnapshotRequest.getDefaultInstance());
         try (OutputStream file = Files.newOutputStream(snapshot)) {
             while (chunks.hasNext()) {
                 chunks.next().getBlob().writeTo(file);
@@ -189,7 +188,7 @@ final class RestorePhase {
 
     private boolean has(String member, ByteString key) {
         return cluster.client(member)
-                        .keyValueStub(CALL_TIMEOUT_MS)
+                        .kv(CALL_TIMEOUT_MS)
                         .range(RangeRequest.newBuilder().setKey(key).build())
                         .getCount()
                 > 0;
@@ -198,7 +197,7 @@ final class RestorePhase {
     /** Returns the revision. */
     private long put(String member, ByteString key) {
         return cluster.client(member)
-                .keyValueStub(PATIENCE_MS)
+                .kv(PATIENCE_MS)
                 .put(PutRequest.newBuilder().setKey(key).build())
                 .getHeader()
                 .getRevision();
@@ -206,7 +205,7 @@ final class RestorePhase {
 
     private HashKVResponse hash(String member, long revision) {
         return cluster.client(member)
-                .maintenanceStub(SNAPSHOT_TIMEOUT_MS)
+                .maintenance(SNAPSHOT_TIMEOUT_MS)
                 .hashKV(HashKVRequest.newBuilder().setRevision(revision).build());
     }
 }

@@ -79,8 +79,9 @@ class ReportCommandTest {
         assertThat(report(directory.toString())).isEqualTo(3);
 
         assertThat(text(err))
-                .isEqualTo(
-                        bad.resolve("faults.jsonl") + ":1: Unexpected character ('}' (code 125)): expected a value\n");
+                .isEqualTo(bad.resolve("faults.jsonl")
+                        + ":1: Unexpected character ('}' (code 125)): expected a valid value"
+                        + " (JSON String, Number, Array, Object or token 'null', 'true' or 'false')\n");
         assertThat(directory.resolve("good/report.html")).exists();
     }
 

@@ -36,12 +36,9 @@ final class ApiServer implements AutoCloseable {
     /** Starts the process without waiting for it. */
     ApiServer(Path program, BenchCluster cluster) throws IOException {
         port = FreePort.next();
-        SharedCertificate tls =
-                Objects.requireNonNull(cluster.members().get(0).address().tls());
+        SharedCertificate tls = Objects.requireNonNull(cluster.tls());
         Path tokens = Files.writeString(cluster.directory().resolve("tokens.csv"), token + ",bench,1,system:masters\n");
-        String urls = cluster.members().stream()
-                .map(member -> member.address().clientUrl())
-                .collect(Collectors.joining(","));
+        String urls = cluster.members().stream().map(BenchMember::clientUrl).collect(Collectors.joining(","));
         log = cluster.directory().resolve("kube-apiserver.log");
         client = HttpClient.newBuilder().sslContext(tls.trustingContext()).build();
         List<String> command = List.of(

@@ -44,11 +44,10 @@ record GoClient(Path program) {
     /** Runs the program against some members, and returns its samples. */
     List<String> run(BenchCluster cluster, List<BenchMember> members, long durationNs, List<String> flags)
             throws IOException, InterruptedException {
-        String endpoints =
-                members.stream().map(member -> member.address().clientUrl()).collect(Collectors.joining(","));
+        String endpoints = members.stream().map(BenchMember::clientUrl).collect(Collectors.joining(","));
         List<String> command = new ArrayList<>(List.of(
                 program.toAbsolutePath().toString(), "-endpoints=" + endpoints, "-duration=" + durationNs + "ns"));
-        SharedCertificate tls = members.get(0).address().tls();
+        SharedCertificate tls = cluster.tls();
         if (tls != null) {
             command.addAll(List.of("-cert=" + tls.certificate(), "-key=" + tls.key()));
         }

@@ -29,7 +29,7 @@ final class LargeStoreExperiments {
             recorder.recordTime(
                     fill, Metric.DURATION_MS, write(cluster.leader(), count).measuredNs() / 1e6);
             cluster.compact();
-            long revision = cluster.leader().status().orElseThrow().getHeader().getRevision();
+            long revision = cluster.leader().client().status().getHeader().getRevision();
             write(cluster.leader(), CHANGED_COUNT);
             readPages(cluster.leader(), 0); // for the compilers
             recorder.recordDuration(firstPages, () -> readPages(cluster.leader(), 0));

@@ -67,7 +67,7 @@ final class LifecycleExperiments {
 
     private static void callHttp(BenchMember member, String path, String body) throws IOException {
         HttpURLConnection connection = (HttpURLConnection)
-                URI.create(member.address().clientUrl() + path).toURL().openConnection();
+                URI.create(member.clientUrl() + path).toURL().openConnection();
         try {
             connection.setReadTimeout(HTTP_TIMEOUT_MS);
             if (!body.isEmpty()) {

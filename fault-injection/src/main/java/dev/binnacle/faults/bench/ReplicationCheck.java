@@ -3,7 +3,7 @@ package dev.binnacle.faults.bench;
 import com.google.protobuf.ByteString;
 import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.RangeResponse;
-import io.grpc.ManagedChannel;
+import io.grpc.Channel;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.List;
@@ -23,8 +23,8 @@ final class ReplicationCheck {
      * @param usesPuts whether the benchmark also sends puts outside transactions
      * @throws IOException if a request fails, or a member returns another value
      */
-    static void run(String system, List<ManagedChannel> members, boolean usesPuts) throws IOException {
-        ManagedChannel first = members.get(0);
+    static void run(String system, List<? extends Channel> members, boolean usesPuts) throws IOException {
+        Channel first = members.get(0);
         try {
             for (boolean isPut : List.of(false, false, usesPuts)) {
                 RangeResponse before = stub(first).range(BenchRequests.get(KEY));
@@ -42,7 +42,8 @@ final class ReplicationCheck {
         }
     }
 
-    private static void requireValue(String system, List<ManagedChannel> members, ByteString value) throws IOException {
+    private static void requireValue(String system, List<? extends Channel> members, ByteString value)
+            throws IOException {
         for (int index = 0; index < members.size(); index++) {
             RangeResponse read = stub(members.get(index)).range(BenchRequests.get(KEY));
             if (read.getKvsCount() != 1 || !read.getKvs(0).getValue().equals(value)) {
@@ -52,7 +53,7 @@ final class ReplicationCheck {
         }
     }
 
-    private static KVGrpc.KVBlockingStub stub(ManagedChannel member) {
+    private static KVGrpc.KVBlockingStub stub(Channel member) {
         return KVGrpc.newBlockingStub(member).withWaitForReady().withDeadlineAfter(CALL_TIMEOUT_S, TimeUnit.SECONDS);
     }
 }

@@ -13,13 +13,11 @@ import dev.binnacle.etcd.api.AuthUserAddRequest;
 import dev.binnacle.etcd.api.AuthUserGetRequest;
 import dev.binnacle.etcd.api.AuthUserGrantRoleRequest;
 import dev.binnacle.etcd.api.AuthUserListRequest;
-import dev.binnacle.etcd.api.AuthenticateRequest;
 import dev.binnacle.etcd.api.Permission;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Manages users through one connection. Each user has a role of the same name, and the name as password. All methods
@@ -36,10 +34,9 @@ public record AuthClient(MemberClient member) {
      * @return false if authentication is not enabled
      */
     public boolean logIn(String user) {
-        member.setToken("");
+        member.useToken("");
         try {
-            var request = AuthenticateRequest.newBuilder().setName(user).setPassword(user);
-            member.setToken(stub().authenticate(request.build()).getToken());
+            member.useToken(tokenOf(user));
             return true;
         } catch (StatusRuntimeException e) {
             requireRefusal(e, "authentication is not enabled");
@@ -71,12 +68,6 @@ public record AuthClient(MemberClient member) {
                 .build());
     }
 
-    /** Whether an error says that a request has no token, or one that is too old. */
-    public static boolean asksForLogin(String error) {
-        return Stream.of("user name is empty", "invalid auth token", "auth store is old")
-                .anyMatch(error::contains);
-    }
-
     /** Returns false if the member cannot log anybody in now. */
     public boolean tryToLogInAsRoot() {
         try {
@@ -89,15 +80,11 @@ public record AuthClient(MemberClient member) {
 
     /** Returns a token, and leaves that of the connection alone. */
     public String tokenOf(String user) {
-        return stub().authenticate(AuthenticateRequest.newBuilder()
-                        .setName(user)
-                        .setPassword(user)
-                        .build())
-                .getToken();
+        return member.tokenOf(user, user, TIMEOUT_MS);
     }
 
     public void useToken(String token) {
-        member.setToken(token);
+        member.useToken(token);
     }
 
     /** All users with their roles and all roles with their permissions, as this member has them. */
@@ -140,7 +127,7 @@ public record AuthClient(MemberClient member) {
     }
 
     public AuthGrpc.AuthBlockingStub stub() {
-        return member.authStub(TIMEOUT_MS);
+        return member.auth(TIMEOUT_MS);
     }
 
     private static void unlessItExists(Runnable addition) {

@@ -2,92 +2,55 @@ package dev.binnacle.faults.client;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
 import dev.binnacle.checker.etcd.EtcdResponse;
-import dev.binnacle.etcd.api.AuthGrpc;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.ClusterGrpc;
 import dev.binnacle.etcd.api.CompactionRequest;
 import dev.binnacle.etcd.api.CompactionResponse;
-import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.LeaseGrantRequest;
 import dev.binnacle.etcd.api.LeaseGrantResponse;
 import dev.binnacle.etcd.api.LeaseGrpc;
 import dev.binnacle.etcd.api.LeaseRevokeRequest;
 import dev.binnacle.etcd.api.LeaseRevokeResponse;
 import dev.binnacle.etcd.api.LockGrpc;
-import dev.binnacle.etcd.api.MaintenanceGrpc;
 import dev.binnacle.etcd.api.ResponseHeader;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.translation.ProtoReader;
 import dev.binnacle.translation.ProtoWriter;
 import io.grpc.CallOptions;
-import io.grpc.Channel;
 import io.grpc.ClientCall;
-import io.grpc.ClientInterceptor;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.MetadataUtils;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 
 /**
- * A connection to one member. {@code disableRetry} also switches off gRPC's transparent retries: after a retry, an
- * unknown outcome would look certain. Thread-safe; a recorded client has a connection of its own.
+ * A client that speaks the checker's model, and returns errors as outcomes. Thread-safe; a recorded client has a
+ * connection of its own.
  */
-public final class MemberClient implements AutoCloseable {
+public final class MemberClient extends EtcdClient {
     static final ProtoReader READER = new ProtoReader(StandardCharsets.UTF_8, PaddedValue::fromBytes);
     private static final ProtoWriter WRITER = new ProtoWriter(PaddedValue::toBytes);
 
-    /** Adds the token of a user to each call. */
-    private static final class TokenHeader implements ClientInterceptor {
-        private static final Metadata.Key<String> KEY = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
-
-        private volatile String value = "";
-
-        @Override
-        public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
-            if (value.isEmpty()) {
-                return next.newCall(method, options);
-            }
-            Metadata headers = new Metadata();
-            headers.put(KEY, value);
-            return MetadataUtils.newAttachHeadersInterceptor(headers).interceptCall(method, options, next);
-        }
-    }
-
-    private final TokenHeader token = new TokenHeader();
-    private final ManagedChannel channel;
     private final List<ClientCall<?, ?>> unreadCalls = new CopyOnWriteArrayList<>();
 
-    /** Connects with the first request. */
     public MemberClient(Endpoint endpoint) {
-        this(NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port()));
+        this(connectionTo(endpoint.address(), null));
     }
 
-    private MemberClient(NettyChannelBuilder builder) {
-        this.channel = builder.usePlaintext()
-                .disableRetry()
-                .maxInboundMessageSize(64 << 20)
-                .intercept(token)
-                .build();
+    private MemberClient(NettyChannelBuilder connection) {
+        super(connection);
     }
 
     /** A connection on which the member can send at most this many bytes that were not read. */
     static MemberClient withReceiveWindow(Endpoint endpoint, int windowBytes) {
-        return new MemberClient(
-                NettyChannelBuilder.forAddress(endpoint.host(), endpoint.port()).flowControlWindow(windowBytes));
-    }
-
-    /** Sets the token of all further requests; empty for none. */
-    void setToken(String newToken) {
-        token.value = newToken;
+        return new MemberClient(connectionTo(endpoint.address(), null).flowControlWindow(windowBytes));
     }
 
     /**
@@ -105,19 +68,19 @@ public final class MemberClient implements AutoCloseable {
     private CallResult send(EtcdRequest request, long timeoutMs) {
         return switch (request) {
             case EtcdRequest.Range range -> {
-                var response = keyValueStub(timeoutMs).range(WRITER.range(range));
+                var response = kv(timeoutMs).range(WRITER.range(range));
                 yield okResult(response.getHeader(), READER.response(response));
             }
             case EtcdRequest.Txn txn -> send(txn, timeoutMs);
             case EtcdRequest.Grant grant -> grant(grant.lease(), 1, timeoutMs);
             case EtcdRequest.Revoke(var lease) -> {
-                LeaseRevokeResponse response = leaseStub(timeoutMs)
+                LeaseRevokeResponse response = lease(timeoutMs)
                         .leaseRevoke(
                                 LeaseRevokeRequest.newBuilder().setID(lease).build());
                 yield okResult(response.getHeader());
             }
             case EtcdRequest.Compact(var at) -> {
-                CompactionResponse response = keyValueStub(timeoutMs)
+                CompactionResponse response = kv(timeoutMs)
                         .compact(CompactionRequest.newBuilder().setRevision(at).build());
                 yield okResult(response.getHeader());
             }
@@ -130,21 +93,21 @@ public final class MemberClient implements AutoCloseable {
                 && txn.success().size() == 1
                 && txn.failure().isEmpty();
         if (isPlain && txn.success().get(0) instanceof EtcdRequest.Put put) {
-            var response = keyValueStub(timeoutMs).put(WRITER.put(put));
+            var response = kv(timeoutMs).put(WRITER.put(put));
             return okResult(response.getHeader(), READER.response(response));
         }
         if (isPlain && txn.success().get(0) instanceof EtcdRequest.Delete delete) {
-            var response = keyValueStub(timeoutMs).deleteRange(WRITER.delete(delete));
+            var response = kv(timeoutMs).deleteRange(WRITER.delete(delete));
             return okResult(response.getHeader(), READER.response(response));
         }
-        var response = keyValueStub(timeoutMs).txn(WRITER.txn(txn));
+        var response = kv(timeoutMs).txn(WRITER.txn(txn));
         return okResult(response.getHeader(), READER.response(response));
     }
 
     /** Grants a lease with the given id. */
     public CallResult grant(long lease, long ttlSeconds, long timeoutMs) {
         try {
-            LeaseGrantResponse response = leaseStub(timeoutMs)
+            LeaseGrantResponse response = lease(timeoutMs)
                     .leaseGrant(LeaseGrantRequest.newBuilder()
                             .setID(lease)
                             .setTTL(ttlSeconds)
@@ -160,7 +123,7 @@ public final class MemberClient implements AutoCloseable {
      */
     public CallResult call(TxnRequest request, long timeoutMs) {
         try {
-            return okResult(keyValueStub(timeoutMs).txn(request).getHeader());
+            return okResult(kv(timeoutMs).txn(request).getHeader());
         } catch (StatusRuntimeException e) {
             return CallResult.withoutResponse(
                     ErrorClassifier.classify(e.getStatus()), ErrorClassifier.describe(e.getStatus()));
@@ -187,44 +150,24 @@ public final class MemberClient implements AutoCloseable {
                 error);
     }
 
-    public KVGrpc.KVBlockingStub keyValueStub(long timeoutMs) {
-        return KVGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutMs, TimeUnit.MILLISECONDS);
-    }
-
-    public LeaseGrpc.LeaseBlockingStub leaseStub(long timeoutMs) {
-        return LeaseGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutMs, TimeUnit.MILLISECONDS);
-    }
-
     /** For keep-alives, which use a stream. */
     public LeaseGrpc.LeaseStub leaseStreamStub(long timeoutMs) {
-        return LeaseGrpc.newStub(channel).withDeadlineAfter(timeoutMs, TimeUnit.MILLISECONDS);
-    }
-
-    public MaintenanceGrpc.MaintenanceBlockingStub maintenanceStub(long timeoutMs) {
-        return MaintenanceGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutMs, TimeUnit.MILLISECONDS);
-    }
-
-    public ClusterGrpc.ClusterBlockingStub clusterStub(long timeoutMs) {
-        return ClusterGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutMs, TimeUnit.MILLISECONDS);
-    }
-
-    AuthGrpc.AuthBlockingStub authStub(long timeoutMs) {
-        return AuthGrpc.newBlockingStub(channel).withDeadlineAfter(timeoutMs, TimeUnit.MILLISECONDS);
+        return within(timeoutMs, LeaseGrpc.newStub(channel()));
     }
 
     /** For concurrent calls. */
     public ClusterGrpc.ClusterFutureStub clusterFutureStub(long timeoutMs) {
-        return ClusterGrpc.newFutureStub(channel).withDeadlineAfter(timeoutMs, TimeUnit.MILLISECONDS);
+        return within(timeoutMs, ClusterGrpc.newFutureStub(channel()));
     }
 
     /** Without a deadline: a request for a lock waits until it gets the lock, or until {@link #close}. */
     public LockGrpc.LockFutureStub lockFutureStub() {
-        return LockGrpc.newFutureStub(channel);
+        return LockGrpc.newFutureStub(channel());
     }
 
     /** Without a deadline: a watch lasts until it is cancelled. */
     public WatchGrpc.WatchStub watchStub() {
-        return WatchGrpc.newStub(channel);
+        return WatchGrpc.newStub(channel());
     }
 
     /**
@@ -234,7 +177,7 @@ public final class MemberClient implements AutoCloseable {
      */
     public <Q, R> CompletableFuture<Boolean> callWithoutReading(MethodDescriptor<Q, R> method, Q request) {
         CompletableFuture<Boolean> isAccepted = new CompletableFuture<>();
-        ClientCall<Q, R> call = channel.newCall(method, CallOptions.DEFAULT);
+        ClientCall<Q, R> call = channel().newCall(method, CallOptions.DEFAULT);
         call.start(
                 new ClientCall.Listener<R>() {
                     @Override
@@ -256,14 +199,9 @@ public final class MemberClient implements AutoCloseable {
         return isAccepted;
     }
 
-    /** Ends gRPC's back-off, so that a restarted member is reached at once. */
-    public void resetConnectBackoff() {
-        channel.resetConnectBackoff();
-    }
-
     @Override
     public void close() {
         unreadCalls.forEach(call -> call.cancel("the client is closed", null)); // releases their buffers
-        channel.shutdownNow();
+        super.close();
     }
 }

@@ -1,6 +1,8 @@
 package dev.binnacle.faults.cluster;
 
-import dev.binnacle.etcd.api.StatusRequest;
+import dev.binnacle.cluster.ClusterStatus;
+import dev.binnacle.cluster.MemberCluster;
+import dev.binnacle.cluster.MemberProcess;
 import dev.binnacle.etcd.api.StatusResponse;
 import dev.binnacle.faults.client.AuthClient;
 import dev.binnacle.faults.client.MemberClient;
@@ -15,12 +17,12 @@ import dev.binnacle.local.Directories;
 import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.local.MemberSpec;
 import dev.binnacle.local.Shell;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,9 +31,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,15 +47,12 @@ public final class CampaignCluster extends Cluster implements AutoCloseable {
     private final ClusterBackend backend;
     private final CampaignClusterConfig config;
     private final Path directory;
-    private final List<String> members = new CopyOnWriteArrayList<>(); // those that should run
-    private final Map<String, ManagedProcess> processes = new ConcurrentHashMap<>();
-    private final Map<String, MemberClient> clients = new ConcurrentHashMap<>();
+    private final MemberCluster<MemberProcess, MemberClient> cluster;
     private final Map<ManagedProcess, ProcessSuspension> suspensions = new HashMap<>();
     private final Map<String, UnaryOperator<SystemUnderTest>> changes = new HashMap<>(); // by member
     private final Set<String> restartedAfterOwnExit = new TreeSet<>();
     private @Nullable MemberBuilds builds;
     private @Nullable RecordedClient admin;
-    private int lastMemberNumber;
 
     /** Creates a cluster without members. */
     public CampaignCluster(
@@ -63,6 +61,8 @@ public final class CampaignCluster extends Cluster implements AutoCloseable {
         this.backend = backend;
         this.config = config;
         this.directory = directory;
+        this.cluster = new MemberCluster<>(spec -> new MemberClient(backend.clientEndpoint(spec.name())));
+        cluster.useRootPassword(AuthClient.ROOT); // a workload may enable authentication
     }
 
     /** Lets the members begin with another build than that of the system. Comes before {@link #start}. */
@@ -82,19 +82,26 @@ public final class CampaignCluster extends Cluster implements AutoCloseable {
             system.store().prepare(directory);
         }
         for (int i = 0; i < config.memberCount(); i++) {
-            members.add(newMember());
+            cluster.markAdded(numberOf(prepareMember()));
         }
-        for (String member : members) {
+        for (String member : members()) {
             launch(member, "new");
         }
     }
 
-    private String newMember() throws IOException {
-        lastMemberNumber++;
-        String member = "n" + lastMemberNumber;
-        backend.prepareMember(member);
-        createVolume(member, directory, config.hasDisks());
-        return member;
+    /** Waits until each member has answered a linearizable read. */
+    public void awaitReady(Duration timeout) throws IOException {
+        cluster.awaitReady(cluster.members(), timeout);
+    }
+
+    /** The name of a member of {@link #status()}. */
+    public static String nameOf(int number) {
+        return "n" + (number + 1);
+    }
+
+    /** Is -1 for a name that no member has had. */
+    private int numberOf(String member) {
+        return allNamesEver().indexOf(member);
     }
 
     private MemberSpec specOf(String member) {
@@ -107,26 +114,30 @@ public final class CampaignCluster extends Cluster implements AutoCloseable {
     }
 
     private void launch(String member, String state) throws IOException {
+        MemberProcess started = cluster.start(
+                numberOf(member),
+                (spec, specs) -> new MemberProcess(backend.launch(launchOf(spec, specs, state)), log(member)));
+        StartedProcesses.note(directory, started.process().pid());
+    }
+
+    private MemberLaunch launchOf(MemberSpec spec, List<MemberSpec> specs, String state) throws IOException {
+        String member = spec.name();
         SystemUnderTest memberSystem = changes.getOrDefault(member, UnaryOperator.identity())
                 .apply(builds == null ? system : builds.systemOf(member, system));
-        List<MemberSpec> specs = members.stream().map(this::specOf).toList();
         StoreFile store = system.store();
         List<String> command = new ArrayList<>();
         if (store == null) {
             command.addAll(memberSystem.command());
-            command.addAll(specOf(member).flags(specs));
+            command.addAll(spec.flags(specs));
             command.addAll(List.of("--initial-cluster-state=" + state, "--snapshot-count=" + config.snapshotCount()));
             command.addAll(memberSystem.extraFlags());
         } else {
-            command.addAll(store.prepareStart(specOf(member), specs, state, directory, memberSystem.extraFlags()));
+            command.addAll(store.prepareStart(spec, specs, state, directory, memberSystem.extraFlags()));
         }
         Path memberDirectory = volume(member).directory();
         Map<String, String> environment = new HashMap<>(environment(member));
         environment.putAll(StartedProcesses.environment(directory));
-        ManagedProcess process = backend.launch(
-                new MemberLaunch(member, command, environment, memberDirectory, log(member), store != null));
-        processes.put(member, process);
-        StartedProcesses.note(directory, process.pid());
+        return new MemberLaunch(member, command, environment, memberDirectory, log(member), store != null);
     }
 
     private Map<String, String> environment(String member) throws IOException {
@@ -172,26 +183,23 @@ public final class CampaignCluster extends Cluster implements AutoCloseable {
 
     @Override
     public List<String> members() {
-        return List.copyOf(members);
+        return cluster.members().stream().map(CampaignCluster::nameOf).toList();
     }
 
     /** All members, including the removed ones. */
     public List<String> allNamesEver() {
-        List<String> names = new ArrayList<>();
-        for (int i = 1; i <= lastMemberNumber; i++) {
-            names.add("n" + i);
-        }
-        return names;
+        return IntStream.range(0, cluster.size())
+                .mapToObj(CampaignCluster::nameOf)
+                .toList();
     }
 
     @Override
     public boolean isRunning(String member) {
-        ManagedProcess process = processes.get(member);
-        return process != null && process.isAlive();
+        return cluster.isRunning(numberOf(member));
     }
 
     public ManagedProcess process(String member) {
-        return Objects.requireNonNull(processes.get(member), member);
+        return cluster.server(numberOf(member)).process();
     }
 
     @Override
@@ -219,36 +227,21 @@ public final class CampaignCluster extends Cluster implements AutoCloseable {
 
     /** A client for administrative requests; recorded requests have connections of their own. */
     public MemberClient client(String member) {
-        return clients.computeIfAbsent(member, each -> new MemberClient(backend.clientEndpoint(each)));
+        return cluster.client(numberOf(member));
     }
 
     /** Returns the status of the member, or {@code null} if it does not respond within 500 ms. */
     public @Nullable StatusResponse status(String member) {
-        try {
-            return client(member).maintenanceStub(STATUS_TIMEOUT_MS).status(StatusRequest.getDefaultInstance());
-        } catch (StatusRuntimeException e) {
-            if (AuthClient.asksForLogin(String.valueOf(e.getMessage()))) {
-                new AuthClient(client(member)).tryToLogInAsRoot(); // a workload has enabled authentication
-            }
-            client(member).resetConnectBackoff();
-            return null;
-        }
+        return cluster.status(numberOf(member), STATUS_TIMEOUT_MS).orElse(null);
     }
 
-    /** The member that reports itself as leader in the highest term. */
+    /** What the running members answer within 500 ms each. */
+    public ClusterStatus status() {
+        return cluster.status(STATUS_TIMEOUT_MS);
+    }
+
     public Optional<String> leader() {
-        String leader = null;
-        long term = -1;
-        for (String member : members) {
-            StatusResponse status = isRunning(member) ? status(member) : null;
-            if (status != null
-                    && status.getLeader() == status.getHeader().getMemberId()
-                    && status.getRaftTerm() > term) {
-                leader = member;
-                term = status.getRaftTerm();
-            }
-        }
-        return Optional.ofNullable(leader);
+        return status().leader().map(CampaignCluster::nameOf);
     }
 
     @Override
@@ -279,7 +272,8 @@ public final class CampaignCluster extends Cluster implements AutoCloseable {
                 restartedAfterOwnExit.add(member);
                 process(member).kill(); // its children may still hold its ports
             }
-            boolean hasFirstMembers = lastMemberNumber == config.memberCount() && members.size() == lastMemberNumber;
+            boolean hasFirstMembers =
+                    cluster.size() == config.memberCount() && members().size() == cluster.size();
             launch(member, keepsFlags && hasFirstMembers ? "new" : "existing");
         }
     }
@@ -295,8 +289,7 @@ public final class CampaignCluster extends Cluster implements AutoCloseable {
         Directories.delete(volume(member).dataDirectory());
         if (!restoreCommand.isEmpty()) {
             List<String> command = new ArrayList<>(restoreCommand);
-            command.addAll(specOf(member)
-                    .identityFlags(members.stream().map(this::specOf).toList()));
+            command.addAll(specOf(member).identityFlags(cluster.specs()));
             Shell.runLong(command);
         }
         launch(member, "new");
@@ -337,27 +330,28 @@ public final class CampaignCluster extends Cluster implements AutoCloseable {
      * #startAddedMember}.
      */
     public String prepareMember() throws IOException {
-        return newMember();
+        String member = nameOf(cluster.size());
+        backend.prepareMember(member);
+        createVolume(member, directory, config.hasDisks());
+        cluster.prepare(specOf(member));
+        return member;
     }
 
     /** Starts a member that has been added to the cluster. */
     public void startAddedMember(String member) throws IOException {
-        members.add(member);
+        cluster.markAdded(numberOf(member));
         launch(member, "existing");
     }
 
     /** Stops a member that has been removed from the cluster. */
     public void stopRemovedMember(String member) {
-        members.remove(member);
+        cluster.markRemoved(numberOf(member));
         terminate(member);
     }
 
     @Override
     public void close() throws IOException {
-        clients.values().forEach(MemberClient::close);
-        for (ManagedProcess process : processes.values()) {
-            process.kill();
-        }
+        cluster.close();
         closeVolumes();
         backend.close();
     }

@@ -1,10 +1,10 @@
 package dev.binnacle.faults.injection;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.DefragmentRequest;
 import dev.binnacle.etcd.api.MoveLeaderRequest;
 import dev.binnacle.etcd.api.StatusResponse;
-import dev.binnacle.faults.client.AuthClient;
 import dev.binnacle.faults.client.CallResult;
 import dev.binnacle.faults.client.ErrorClassifier;
 import dev.binnacle.faults.cluster.CampaignCluster;
@@ -49,7 +49,7 @@ final class AdminOperations {
         call(
                 leader,
                 () -> cluster.client(leader)
-                        .maintenanceStub(CALL_TIMEOUT_MS)
+                        .maintenance(CALL_TIMEOUT_MS)
                         .moveLeader(MoveLeaderRequest.newBuilder()
                                 .setTargetID(status.getHeader().getMemberId())
                                 .build()));
@@ -65,7 +65,7 @@ final class AdminOperations {
                         member,
                         () -> context.cluster()
                                 .client(member)
-                                .maintenanceStub(CALL_TIMEOUT_MS)
+                                .maintenance(CALL_TIMEOUT_MS)
                                 .defragment(DefragmentRequest.getDefaultInstance()));
             }
             return new AdminOperation.CompletedAction(members, "confirmed by each member");
@@ -116,7 +116,7 @@ final class AdminOperations {
                 cluster.restart(member);
                 completion.add(member);
                 try {
-                    awaitServing(cluster, member, RESTART_SECONDS_MAX);
+                    awaitLeaderAt(cluster, member, RESTART_SECONDS_MAX);
                 } catch (IOException e) {
                     return new AdminOperation.CompletedAction(
                             completion, "ended early: " + e.getMessage(), mustServe ? failures : null);
@@ -142,12 +142,12 @@ final class AdminOperations {
                 other -> FaultWrites.withoutEffect(cluster.client(other), 0));
         cluster.terminate(member);
         return writes.stop().stream()
-                .filter(failure -> !AuthClient.asksForLogin(failure)) // a workload has changed the users
+                .filter(failure -> !EtcdClient.asksForLogin(failure)) // a workload has changed the users
                 .map(failure -> "a write while " + member + " stopped, through " + failure)
                 .toList();
     }
 
-    static void awaitServing(CampaignCluster cluster, String member, long timeoutSeconds) throws IOException {
+    static void awaitLeaderAt(CampaignCluster cluster, String member, long timeoutSeconds) throws IOException {
         long startNs = System.nanoTime();
         while (System.nanoTime() - startNs < TimeUnit.SECONDS.toNanos(timeoutSeconds)
                 && cluster.isRunning(member)

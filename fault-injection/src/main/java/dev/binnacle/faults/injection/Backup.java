@@ -22,7 +22,7 @@ final class Backup {
         try {
             MessageDigest hash = MessageDigest.getInstance("SHA-256");
             Iterator<SnapshotResponse> chunks =
-                    client.maintenanceStub(TIMEOUT_MS).snapshot(SnapshotRequest.getDefaultInstance());
+                    client.maintenance(TIMEOUT_MS).snapshot(SnapshotRequest.getDefaultInstance());
             byte[] last = {};
             while (chunks.hasNext()) {
                 hash.update(last);

@@ -66,7 +66,7 @@ public final class MembershipClient {
 
     private List<Member> list(String member) {
         return cluster.client(member)
-                .clusterStub(CALL_TIMEOUT_MS)
+                .cluster(CALL_TIMEOUT_MS)
                 .memberList(MemberListRequest.newBuilder().setLinearizable(true).build())
                 .getMembersList();
     }
@@ -114,7 +114,7 @@ public final class MembershipClient {
                 }
             }
             return cluster.client(member)
-                    .clusterStub(CALL_TIMEOUT_MS)
+                    .cluster(CALL_TIMEOUT_MS)
                     .memberAdd(request)
                     .getMember()
                     .getID();
@@ -129,7 +129,7 @@ public final class MembershipClient {
                 }
             }
             cluster.client(member)
-                    .clusterStub(CALL_TIMEOUT_MS)
+                    .cluster(CALL_TIMEOUT_MS)
                     .memberPromote(MemberPromoteRequest.newBuilder().setID(id).build());
             return true;
         });
@@ -152,7 +152,7 @@ public final class MembershipClient {
             for (Member knownMember : list(member)) {
                 if (knownMember.getPeerURLsList().contains(peerUrl)) {
                     cluster.client(member)
-                            .clusterStub(CALL_TIMEOUT_MS)
+                            .cluster(CALL_TIMEOUT_MS)
                             .memberRemove(MemberRemoveRequest.newBuilder()
                                     .setID(knownMember.getID())
                                     .build());
@@ -173,7 +173,7 @@ public final class MembershipClient {
                 .toList();
         try {
             List<Member> knownMember = cluster.client(contactedMember)
-                    .clusterStub(CALL_TIMEOUT_MS)
+                    .cluster(CALL_TIMEOUT_MS)
                     .memberList(MemberListRequest.getDefaultInstance())
                     .getMembersList();
             for (Member each : knownMember) {

@@ -65,7 +65,7 @@ final class PressureFaults {
                         cluster.restart(follower);
                         others.forEach(member -> Backup.failureOf(cluster.client(member))
                                 .ifPresent(failure -> failures.add("a backup of " + member + ": " + failure)));
-                        awaitServingUnlessEnded(cluster, follower);
+                        awaitLeaderUnlessEnded(cluster, follower);
                         context.cluster().admin().clock().waitMs(SNAPSHOT_ATTEMPT_MS);
                     } finally {
                         for (String member : members) {
@@ -82,9 +82,9 @@ final class PressureFaults {
     }
 
     /** A follower that gets the missed entries in place of a snapshot can fill its disk with them, and then stops. */
-    private static void awaitServingUnlessEnded(CampaignCluster cluster, String member) throws IOException {
+    private static void awaitLeaderUnlessEnded(CampaignCluster cluster, String member) throws IOException {
         try {
-            AdminOperations.awaitServing(cluster, member, START_SECONDS_MAX);
+            AdminOperations.awaitLeaderAt(cluster, member, START_SECONDS_MAX);
         } catch (IOException e) {
             if (cluster.isRunning(member)) {
                 throw e;
@@ -142,7 +142,7 @@ final class PressureFaults {
     /** Waits for the members that an earlier fault has restarted, and then selects the targets. */
     static List<String> selectServing(FaultContext<CampaignCluster> context, TargetSelector target) throws IOException {
         for (String member : context.cluster().members()) {
-            AdminOperations.awaitServing(context.cluster(), member, START_SECONDS_MAX);
+            AdminOperations.awaitLeaderAt(context.cluster(), member, START_SECONDS_MAX);
         }
         return target.select(context);
     }
@@ -158,7 +158,7 @@ final class PressureFaults {
             cluster.restart(member);
         }
         for (String member : members) {
-            AdminOperations.awaitServing(cluster, member, START_SECONDS_MAX);
+            AdminOperations.awaitLeaderAt(cluster, member, START_SECONDS_MAX);
         }
         return members;
     }

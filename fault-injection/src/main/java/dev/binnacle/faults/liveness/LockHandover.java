@@ -98,7 +98,7 @@ public final class LockHandover {
     private void revokeLease(int client) {
         connections
                 .get(client)
-                .leaseStub(limit.limitMs())
+                .lease(limit.limitMs())
                 .leaseRevoke(LeaseRevokeRequest.newBuilder()
                         .setID(leases.get(client))
                         .build());
@@ -109,7 +109,7 @@ public final class LockHandover {
         MemberClient connection = new MemberClient(members.endpoint().apply(names.get(client % names.size())));
         connections.add(connection);
         leases.add(connection
-                .leaseStub(limit.limitMs())
+                .lease(limit.limitMs())
                 .leaseGrant(
                         LeaseGrantRequest.newBuilder().setTTL(LEASE_TTL_SECONDS).build())
                 .getID());

@@ -43,7 +43,7 @@ final class CellClients implements AutoCloseable {
         ByteString key = ByteString.copyFromUtf8("/registry/map/" + number);
         byte[] value = new byte[valueBytes];
         new Random(number).nextBytes(value);
-        client.keyValueStub(CALL_TIMEOUT_MS)
+        client.kv(CALL_TIMEOUT_MS)
                 .txn(TxnRequest.newBuilder()
                         .addCompare(Compare.newBuilder()
                                 .setKey(key)
@@ -66,9 +66,7 @@ final class CellClients implements AutoCloseable {
                 .setKey(ByteString.copyFromUtf8("/registry/map/"))
                 .build();
         return awaitSuccess(
-                List.of(member),
-                limit,
-                client -> client.keyValueStub(CALL_TIMEOUT_MS).range(read));
+                List.of(member), limit, client -> client.kv(CALL_TIMEOUT_MS).range(read));
     }
 
     /**

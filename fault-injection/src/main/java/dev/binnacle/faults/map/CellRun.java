@@ -112,7 +112,7 @@ final class CellRun {
         if (!clients.awaitSuccess(
                 List.of(member),
                 LIMIT,
-                client -> lease.set(client.leaseStub(CellClients.CALL_TIMEOUT_MS)
+                client -> lease.set(client.lease(CellClients.CALL_TIMEOUT_MS)
                         .leaseGrant(grant)
                         .getID()))) {
             record(MapTrial.LEASE, false, startNs);

@@ -87,14 +87,14 @@ public final class NeighbourTrials implements AutoCloseable {
         KeyRequests keys = requestsOf(kind);
         try (var client = new MemberClient(
                 cluster.backend().clientEndpoint(cluster.members().getFirst()))) {
-            long revision = client.keyValueStub(REMOVAL_MS_MAX)
+            long revision = client.kv(REMOVAL_MS_MAX)
                     .deleteRange(DeleteRangeRequest.newBuilder()
                             .setKey(keys.key(""))
                             .setRangeEnd(keys.end())
                             .build())
                     .getHeader()
                     .getRevision();
-            client.keyValueStub(REMOVAL_MS_MAX)
+            client.kv(REMOVAL_MS_MAX)
                     .compact(CompactionRequest.newBuilder()
                             .setRevision(revision)
                             .setPhysical(true)

@@ -76,7 +76,7 @@ final class WellBehavedClient implements AutoCloseable {
     void stayBusy(BooleanSupplier isOver) {
         Semaphore room = new Semaphore(OPEN_READS_MAX);
         RangeRequest read = requests.list().setSerializable(true).build();
-        var stub = KVGrpc.newFutureStub(client.keyValueStub(PATIENCE_MS).getChannel());
+        var stub = KVGrpc.newFutureStub(client.kv(PATIENCE_MS).getChannel());
         do {
             for (int count = 0; count < BURST_COUNT && room.tryAcquire(); count++) {
                 stub.range(read).addListener(room::release, Runnable::run);
@@ -94,7 +94,7 @@ final class WellBehavedClient implements AutoCloseable {
         if (hasLease && lease == 0) {
             attempt(
                     "a new lease",
-                    () -> lease = client.leaseStub(PATIENCE_MS)
+                    () -> lease = client.lease(PATIENCE_MS)
                             .leaseGrant(LeaseGrantRequest.newBuilder()
                                     .setTTL(PATIENCE_SECONDS)
                                     .build())
@@ -103,9 +103,7 @@ final class WellBehavedClient implements AutoCloseable {
         long previousRevision = keyRevision;
         attempt("a put", this::put);
         checkWatch(keyRevision != previousRevision);
-        attempt(
-                "a read",
-                () -> client.keyValueStub(PATIENCE_MS).range(requests.list().build()));
+        attempt("a read", () -> client.kv(PATIENCE_MS).range(requests.list().build()));
         if (lease != 0) {
             attempt("a renewal", this::renew);
         }
@@ -166,8 +164,8 @@ final class WellBehavedClient implements AutoCloseable {
     /** If the condition fails, an earlier attempt has had its effect. */
     private void put() {
         ByteString key = requests.key("key");
-        keyRevision = KeyRequests.revisionAfter(client.keyValueStub(PATIENCE_MS)
-                .txn(KeyRequests.ifUnchanged(key, keyRevision, KeyRequests.put(key, VALUE, 0))));
+        keyRevision = KeyRequests.revisionAfter(
+                client.kv(PATIENCE_MS).txn(KeyRequests.ifUnchanged(key, keyRevision, KeyRequests.put(key, VALUE, 0))));
     }
 
     /** Without a put, as in a full store, the watch must still be open. */

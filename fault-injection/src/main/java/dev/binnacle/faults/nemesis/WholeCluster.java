@@ -70,7 +70,7 @@ final class WholeCluster {
         }
         try {
             MemberListResponse list = cluster.client(member)
-                    .clusterStub(CALL_TIMEOUT_MS)
+                    .cluster(CALL_TIMEOUT_MS)
                     .memberList(
                             MemberListRequest.newBuilder().setLinearizable(true).build());
             long id = list.getHeader().getMemberId();

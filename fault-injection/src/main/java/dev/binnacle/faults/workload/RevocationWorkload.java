@@ -1,6 +1,7 @@
 package dev.binnacle.faults.workload;
 
 import com.google.protobuf.ByteString;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.AuthRoleAddRequest;
 import dev.binnacle.etcd.api.WatchCreateRequest;
 import dev.binnacle.etcd.api.WatchRequest;
@@ -169,7 +170,7 @@ final class RevocationWorkload implements Workload {
                 servedCount.incrementAndGet();
             } else if (error.contains("permission denied") && tenant.stage() == Tenant.Stage.ALLOWED) {
                 report("refused " + request + " that its role allowed");
-            } else if (isForbidden && (error.contains("permission denied") || AuthClient.asksForLogin(error))) {
+            } else if (isForbidden && (error.contains("permission denied") || EtcdClient.asksForLogin(error))) {
                 refusedCount.incrementAndGet();
             }
         }

@@ -1,5 +1,8 @@
 package dev.binnacle.local;
 
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +19,27 @@ public record MemberSpec(String name, Path dataDir, String clientUrls, String pe
     /** Describes a member that its peers reach directly. */
     public MemberSpec(String name, Path dataDir, String clientUrls, String peerUrl) {
         this(name, dataDir, clientUrls, peerUrl, peerUrl);
+    }
+
+    /** Describes a member on two free ports of 127.0.0.1. */
+    public static MemberSpec onFreePorts(String name, Path dataDir, boolean usesTls) throws IOException {
+        String host = (usesTls ? "https" : "http") + "://127.0.0.1:";
+        return new MemberSpec(name, dataDir, host + FreePort.next(), host + FreePort.next());
+    }
+
+    /** Returns a copy that its peers reach through a proxy on this port of the same host. */
+    public MemberSpec behindPeerPort(int port) {
+        return new MemberSpec(name, dataDir, clientUrls, peerUrl.replaceFirst("\\d+$", "" + port), peerListenUrl);
+    }
+
+    /** Of the first URL for clients. */
+    public InetSocketAddress clientAddress() {
+        URI url = URI.create(clientUrls.split(",", 2)[0]);
+        return new InetSocketAddress(url.getHost(), url.getPort());
+    }
+
+    public int peerListenPort() {
+        return URI.create(peerListenUrl).getPort();
     }
 
     /** Returns the flags that a restore and a start have in common, for a cluster that includes this member. */

@@ -2,10 +2,10 @@ package dev.binnacle.testing;
 
 import static com.google.protobuf.ByteString.copyFromUtf8;
 
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.LeaseGrantRequest;
 import dev.binnacle.etcd.api.PutRequest;
 import dev.binnacle.etcd.api.RangeRequest;
-import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.Poll;
 import io.netty.handler.ssl.SslContext;
 import java.util.List;

@@ -3,8 +3,8 @@ package dev.binnacle.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.LeaseTimeToLiveRequest;
-import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.Poll;
 import io.grpc.StatusRuntimeException;
 import java.net.URI;

@@ -3,11 +3,11 @@ package dev.binnacle.testing;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.WatchCreateRequest;
 import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
-import dev.binnacle.testing.cluster.EtcdClient;
 import io.grpc.CallOptions;
 import io.grpc.stub.ClientCalls;
 import java.time.Duration;

@@ -4,6 +4,7 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.CompactionRequest;
 import dev.binnacle.etcd.api.Compare;
 import dev.binnacle.etcd.api.DeleteRangeRequest;
@@ -15,7 +16,6 @@ import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.ResponseHeader;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.seeds.Seeds;
-import dev.binnacle.testing.cluster.EtcdClient;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.util.HashSet;

@@ -1,4 +1,4 @@
-/** Strict reading of JSON with line numbers, and writing. */
+/** Maps records to JSON and back, with Jackson. The reader is strict, and names the line of an error. */
 @NullMarked
 package dev.binnacle.reports.json;
 

@@ -1,9 +1,10 @@
 package dev.binnacle.reports.run;
 
-import dev.binnacle.reports.json.JsonObjectReader;
-import dev.binnacle.reports.json.MalformedFileException;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.binnacle.reports.json.FieldException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A case of a bench.
@@ -39,36 +40,48 @@ public record BenchCase(String name, String operation, LoadKind load, long value
     /** No requests except those that test whether the system serves them. */
     public record NoLoad() implements LoadKind {}
 
-    static BenchCase read(JsonObjectReader fields) throws MalformedFileException {
-        String kind = fields.text("load");
-        LoadKind load = switch (kind) {
-            case "closed" ->
-                new ClosedLoop(Math.toIntExact(fields.count("connections")), Math.toIntExact(fields.count("streams")));
-            case "open" -> new OpenLoop(fields.decimal("offeredPerSecond"));
-            case "none" -> new NoLoad();
-            default -> throw fields.error("\"load\" is \"" + kind + "\"; expected closed, open or none");
-        };
-        Long valueBytes = fields.optionalCount("valueBytes");
-        return new BenchCase(fields.text("name"), fields.text("operation"), load, valueBytes == null ? 0 : valueBytes);
+    /** The fields in the file. Those of the other kinds of load are absent. */
+    record Fields(
+            String name,
+            String operation,
+            String load,
+            @Nullable Integer connections,
+            @Nullable Integer streams,
+            @Nullable Double offeredPerSecond,
+            @Nullable Long valueBytes) {
+        LoadKind loadKind() {
+            if (!load.equals("closed")) {
+                FieldException.requireAbsent("connections", connections, "the load " + load);
+                FieldException.requireAbsent("streams", streams, "the load " + load);
+            }
+            if (!load.equals("open")) {
+                FieldException.requireAbsent("offeredPerSecond", offeredPerSecond, "the load " + load);
+            }
+            return switch (load) {
+                case "closed" ->
+                    new ClosedLoop(
+                            FieldException.required("connections", connections),
+                            FieldException.required("streams", streams));
+                case "open" -> new OpenLoop(FieldException.required("offeredPerSecond", offeredPerSecond));
+                case "none" -> new NoLoad();
+                default -> throw new FieldException("load", "is \"" + load + "\"; expected closed, open or none");
+            };
+        }
     }
 
-    Map<String, Object> json() {
-        Map<String, Object> json = new LinkedHashMap<>();
-        json.put("name", name);
-        json.put("operation", operation);
-        switch (load) {
-            case ClosedLoop closed -> {
-                json.put("load", "closed");
-                json.put("connections", closed.connections());
-                json.put("streams", closed.streams());
-            }
-            case OpenLoop open -> {
-                json.put("load", "open");
-                json.put("offeredPerSecond", open.offeredPerSecond());
-            }
-            case BenchCase.NoLoad _ -> json.put("load", "none");
-        }
-        json.put("valueBytes", valueBytes);
-        return json;
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static BenchCase of(Fields fields) {
+        return new BenchCase(
+                fields.name, fields.operation, fields.loadKind(), Objects.requireNonNullElse(fields.valueBytes, 0L));
+    }
+
+    @JsonValue
+    Fields toFields() {
+        return switch (load) {
+            case ClosedLoop(int connections, int streams) ->
+                new Fields(name, operation, "closed", connections, streams, null, valueBytes);
+            case OpenLoop(double perSecond) -> new Fields(name, operation, "open", null, null, perSecond, valueBytes);
+            case NoLoad _ -> new Fields(name, operation, "none", null, null, null, valueBytes);
+        };
     }
 }

@@ -1,6 +1,7 @@
 package dev.binnacle.reports.run;
 
-import dev.binnacle.reports.json.JsonObjectReader;
+import dev.binnacle.reports.json.FieldException;
+import dev.binnacle.reports.json.JsonDocument;
 import dev.binnacle.reports.json.MalformedFileException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -15,7 +16,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.zip.GZIPInputStream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads a history for display. It interprets only the fields for client, time and outcome, in both variants of the
@@ -37,7 +40,7 @@ final class DisplayHistoryReader {
         try (InputStream in = Files.newInputStream(file);
                 InputStream plain = file.toString().endsWith(".gz") ? new GZIPInputStream(in) : in;
                 BufferedReader reader = new BufferedReader(new InputStreamReader(plain, StandardCharsets.UTF_8))) {
-            JsonObjectReader.readLines(file, reader, reading::line);
+            JsonDocument.readLines(file, reader, reading::line);
         }
         reading.operations.addAll(reading.pending.values());
         reading.operations.sort(
@@ -45,62 +48,98 @@ final class DisplayHistoryReader {
         return reading.operations;
     }
 
-    private boolean line(JsonObjectReader fields) throws MalformedFileException {
+    private boolean line(JsonDocument line) throws MalformedFileException {
+        JsonNode fields = line.tree();
         if (!isHeaderRead) {
             isHeaderRead = true;
-            if (!fields.text("format", "").equals("binnacle-history")) {
-                throw fields.error("the first line must be {\"format\":\"binnacle-history\",\"version\":1}");
+            if (!fields.path("format").asString("").equals("binnacle-history")) {
+                throw line.error("the first line must be {\"format\":\"binnacle-history\",\"version\":1}");
             }
         } else if (fields.has("client") && fields.has("call")) {
             operations.add(interval(fields));
         } else if (fields.has("client")) {
             event(fields);
         }
-        fields.remainingAsText(Set.of());
         return true;
     }
 
-    private static DisplayOperation interval(JsonObjectReader fields) throws MalformedFileException {
-        String outcome = fields.text("outcome");
-        long returnNs = outcome.equals("info") ? DisplayOperation.NO_RESPONSE : fields.number("return");
+    private static DisplayOperation interval(JsonNode fields) {
+        String outcome = text(fields, "outcome");
+        long returnNs = outcome.equals("info") ? DisplayOperation.NO_RESPONSE : number(fields, "return");
         return new DisplayOperation(
-                fields.number("client"),
-                fields.text("f"),
-                fields.number("call"),
-                returnNs,
-                outcome,
-                fields.remainingAsText(FIELDS_SHOWN_SEPARATELY));
+                number(fields, "client"), text(fields, "f"), number(fields, "call"), returnNs, outcome, rest(fields));
     }
 
-    private void event(JsonObjectReader fields) throws MalformedFileException {
-        long client = fields.number("client");
-        String type = fields.text("type");
+    private void event(JsonNode fields) {
+        long client = number(fields, "client");
+        String type = text(fields, "type");
         if (type.equals("invoke")) {
             DisplayOperation call = new DisplayOperation(
                     client,
-                    fields.text("f"),
-                    fields.number("time"),
+                    text(fields, "f"),
+                    number(fields, "time"),
                     DisplayOperation.NO_RESPONSE,
                     "info",
-                    fields.remainingAsText(FIELDS_SHOWN_SEPARATELY));
+                    rest(fields));
             if (pending.put(client, call) != null) {
-                throw fields.error("client " + client + " starts an operation before the previous one has completed");
+                throw new IllegalArgumentException(
+                        "client " + client + " starts an operation before the previous one has completed");
             }
             return;
         }
         DisplayOperation call = pending.remove(client);
         if (call == null) {
-            throw fields.error("client " + client + " completes an operation that it has not started");
+            throw new IllegalArgumentException("client " + client + " completes an operation that it has not started");
         }
-        String responseText = fields.remainingAsText(FIELDS_SHOWN_SEPARATELY);
+        String responseText = rest(fields);
         operations.add(new DisplayOperation(
                 client,
                 call.function(),
                 call.callNs(),
-                type.equals("info") ? DisplayOperation.NO_RESPONSE : fields.number("time"),
+                type.equals("info") ? DisplayOperation.NO_RESPONSE : number(fields, "time"),
                 type,
                 responseText.isEmpty() || responseText.equals(call.text())
                         ? call.text()
                         : call.text() + " → " + responseText));
+    }
+
+    private static String text(JsonNode fields, String name) {
+        JsonNode value = FieldException.required(name, fields.get(name));
+        if (!value.isString()) {
+            throw new FieldException(name, "must be a string");
+        }
+        return value.stringValue();
+    }
+
+    private static long number(JsonNode fields, String name) {
+        JsonNode value = FieldException.required(name, fields.get(name));
+        if (!value.isIntegralNumber() || !value.canConvertToLong()) {
+            throw new FieldException(name, "must be a whole number of 64 bits");
+        }
+        return value.longValue();
+    }
+
+    /** The fields that are not shown separately, each as {@code name=value}. */
+    private static String rest(JsonNode fields) {
+        return fields.propertyStream()
+                .filter(field -> !FIELDS_SHOWN_SEPARATELY.contains(field.getKey()))
+                .map(DisplayHistoryReader::display)
+                .collect(Collectors.joining(" "));
+    }
+
+    private static String display(Map.Entry<String, JsonNode> field) {
+        return field.getKey() + "=" + display(field.getValue());
+    }
+
+    private static String display(JsonNode value) {
+        return switch (value.getNodeType()) {
+            case ARRAY ->
+                value.valueStream().map(DisplayHistoryReader::display).collect(Collectors.joining(" ", "[", "]"));
+            case OBJECT ->
+                value.propertyStream().map(DisplayHistoryReader::display).collect(Collectors.joining(" ", "{", "}"));
+            case STRING -> value.stringValue();
+            case NULL -> "null";
+            default -> value.asString();
+        };
     }
 }

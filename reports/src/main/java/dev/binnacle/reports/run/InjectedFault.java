@@ -1,11 +1,10 @@
 package dev.binnacle.reports.run;
 
-import dev.binnacle.reports.json.JsonObjectReader;
-import dev.binnacle.reports.json.MalformedFileException;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonValue;
+import dev.binnacle.reports.json.MayBeAbsent;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,18 +47,8 @@ public record InjectedFault(
     }
 
     /** Whether a state was verified, and the evidence. */
-    public record FaultVerification(boolean isVerified, String evidence) {
-        static FaultVerification read(JsonObjectReader fields) throws MalformedFileException {
-            return new FaultVerification(fields.flag("isVerified"), fields.text("evidence", ""));
-        }
-
-        Map<String, @Nullable Object> json() {
-            Map<String, @Nullable Object> json = new LinkedHashMap<>();
-            json.put("isVerified", isVerified);
-            json.put("evidence", evidence.isEmpty() ? null : evidence);
-            return json;
-        }
-    }
+    public record FaultVerification(
+            boolean isVerified, @MayBeAbsent String evidence) {}
 
     public InjectedFault {
         targets = List.copyOf(targets);
@@ -68,35 +57,39 @@ public record InjectedFault(
         }
     }
 
-    static InjectedFault read(JsonObjectReader fields) throws MalformedFileException {
-        List<String> names = fields.texts("targets");
-        List<String> roles = fields.texts("roles");
-        if (names.size() != roles.size()) {
-            throw fields.error(names.size() + " targets, but " + roles.size() + " roles");
+    /** The fields in the file. */
+    record Line(
+            String fault,
+            @MayBeAbsent String detail,
+            List<String> targets,
+            List<String> roles,
+            long fromNs,
+            @Nullable Long toNs,
+            FaultVerification applied,
+            @Nullable FaultVerification healed) {}
+
+    @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+    static InjectedFault of(Line line) {
+        if (line.targets.size() != line.roles.size()) {
+            throw new IllegalArgumentException(line.targets.size() + " targets, but " + line.roles.size() + " roles");
         }
-        List<FaultTarget> targets = new ArrayList<>();
-        for (int index = 0; index < names.size(); index++) {
-            targets.add(new FaultTarget(names.get(index), roles.get(index)));
-        }
+        List<FaultTarget> targets = IntStream.range(0, line.targets.size())
+                .mapToObj(index -> new FaultTarget(line.targets.get(index), line.roles.get(index)))
+                .toList();
         return new InjectedFault(
-                fields.text("fault"),
-                fields.text("detail", ""),
-                targets,
-                new FaultSpan(fields.count("fromNs"), fields.optionalCount("toNs")),
-                fields.object("applied", FaultVerification::read),
-                fields.optionalObject("healed", FaultVerification::read));
+                line.fault, line.detail, targets, new FaultSpan(line.fromNs, line.toNs), line.applied, line.healed);
     }
 
-    Map<String, @Nullable Object> json() {
-        Map<String, @Nullable Object> json = new LinkedHashMap<>();
-        json.put("fault", fault);
-        json.put("detail", detail.isEmpty() ? null : detail);
-        json.put("targets", targets.stream().map(FaultTarget::name).toList());
-        json.put("roles", targets.stream().map(FaultTarget::role).toList());
-        json.put("fromNs", interval.fromNs());
-        json.put("toNs", interval.toNs());
-        json.put("applied", injected.json());
-        json.put("healed", healed == null ? null : healed.json());
-        return json;
+    @JsonValue
+    Line toLine() {
+        return new Line(
+                fault,
+                detail,
+                targets.stream().map(FaultTarget::name).toList(),
+                targets.stream().map(FaultTarget::role).toList(),
+                interval.fromNs(),
+                interval.toNs(),
+                injected,
+                healed);
     }
 }

@@ -1,9 +1,5 @@
 package dev.binnacle.reports.run;
 
-import dev.binnacle.reports.json.JsonObjectReader;
-import dev.binnacle.reports.json.MalformedFileException;
-import java.util.Map;
-
 /** The numbers of operations by outcome: successful, certainly without effect, unknown. */
 public record OutcomeCounts(long ok, long fail, long info) {
     /** No operations. */
@@ -15,15 +11,5 @@ public record OutcomeCounts(long ok, long fail, long info) {
 
     public long total() {
         return ok + fail + info;
-    }
-
-    static OutcomeCounts read(JsonObjectReader fields) throws MalformedFileException {
-        return new OutcomeCounts(fields.count("ok"), fields.count("fail"), fields.count("info"));
-    }
-
-    void write(Map<String, Object> json) {
-        json.put("ok", ok);
-        json.put("fail", fail);
-        json.put("info", info);
     }
 }

@@ -1,6 +1,6 @@
 package dev.binnacle.reports.run;
 
-import dev.binnacle.reports.json.JsonObjectReader;
+import dev.binnacle.reports.json.JsonDocument;
 import dev.binnacle.reports.json.MalformedFileException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,15 +49,17 @@ public record RunDirectory(
         if (!Files.isRegularFile(file)) {
             throw new MalformedFileException(path, 0, "is not a run directory: it has no run.json");
         }
-        RunSummary run = JsonObjectReader.readFile(file, RunSummary::read);
+        JsonDocument summary = JsonDocument.read(file);
+        RunFile.requireKnownFormat(summary);
+        RunSummary run = summary.as(RunSummary.class);
         RunReferenceCheck check = new RunReferenceCheck(run);
         return new RunDirectory(
                 path,
                 run,
-                readIfPresent(path, FAULTS, lines -> JsonObjectReader.readLines(lines, check::fault)),
-                readIfPresent(path, SAMPLES, lines -> JsonObjectReader.readLines(lines, check::sample)),
+                readIfPresent(path, FAULTS, lines -> JsonDocument.readLines(lines, check::fault)),
+                readIfPresent(path, SAMPLES, lines -> JsonDocument.readLines(lines, check::sample)),
                 readIfPresent(path, LATENCY, LatencyHistogram::readAll),
-                readIfPresent(path, MEASUREMENTS, lines -> JsonObjectReader.readLines(lines, check::measurement)));
+                readIfPresent(path, MEASUREMENTS, lines -> JsonDocument.readLines(lines, check::measurement)));
     }
 
     private static <T> List<T> readIfPresent(Path path, String name, LineReader<T> lines)

@@ -1,13 +1,10 @@
 package dev.binnacle.reports.run;
 
-import dev.binnacle.reports.json.JsonObjectReader;
-import dev.binnacle.reports.json.MalformedFileException;
-import java.util.ArrayList;
+import dev.binnacle.reports.json.MayBeAbsent;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The systems and the machine of a run.
@@ -30,19 +27,8 @@ public record RunEnvironment(
      *
      * @param reason may be empty if it was
      */
-    public record CapabilityStatus(String name, boolean isAvailable, String reason) {
-        static CapabilityStatus read(JsonObjectReader fields) throws MalformedFileException {
-            return new CapabilityStatus(fields.text("name"), fields.flag("isAvailable"), fields.text("reason", ""));
-        }
-
-        Map<String, @Nullable Object> json() {
-            Map<String, @Nullable Object> json = new LinkedHashMap<>();
-            json.put("name", name);
-            json.put("isAvailable", isAvailable);
-            json.put("reason", reason.isEmpty() ? null : reason);
-            return json;
-        }
-    }
+    public record CapabilityStatus(
+            String name, boolean isAvailable, @MayBeAbsent String reason) {}
 
     public RunEnvironment {
         systems = List.copyOf(systems);
@@ -68,28 +54,5 @@ public record RunEnvironment(
                 .filter(system -> system.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("run.json has no system \"" + name + "\""));
-    }
-
-    static RunEnvironment read(JsonObjectReader fields) throws MalformedFileException {
-        return new RunEnvironment(
-                fields.objects("systems", TestedSystem::read),
-                fields.text("backend"),
-                fields.optionalObjects("capabilities", CapabilityStatus::read),
-                fields.text("repeat"),
-                fields.object("environment", JsonObjectReader::allTexts));
-    }
-
-    void write(Map<String, @Nullable Object> json) {
-        json.put("systems", systems.stream().map(TestedSystem::json).toList());
-        json.put("backend", backend);
-        json.put(
-                "capabilities",
-                nullIfEmpty(capabilities.stream().map(CapabilityStatus::json).toList()));
-        json.put("repeat", repeat);
-        json.put("environment", properties);
-    }
-
-    private static @Nullable Object nullIfEmpty(List<?> list) {
-        return list.isEmpty() ? null : new ArrayList<Object>(list);
     }
 }

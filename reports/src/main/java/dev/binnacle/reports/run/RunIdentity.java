@@ -1,8 +1,5 @@
 package dev.binnacle.reports.run;
 
-import dev.binnacle.reports.json.JsonObjectReader;
-import dev.binnacle.reports.json.MalformedFileException;
-import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -32,18 +29,5 @@ public record RunIdentity(
             throw new IllegalArgumentException(
                     "\"id\" is \"" + id + "\"; it must consist of letters, digits, '.', '_' and '-'");
         }
-    }
-
-    static RunIdentity read(JsonObjectReader fields) throws MalformedFileException {
-        Long seed = fields.has("seed") ? (Long) fields.number("seed") : null;
-        return new RunIdentity(
-                fields.enumValue("kind", RunKind.class), fields.text("id"), fields.text("title", ""), seed);
-    }
-
-    void write(Map<String, @Nullable Object> json) {
-        json.put("kind", kind);
-        json.put("id", id);
-        json.put("title", title.isEmpty() ? null : title);
-        json.put("seed", seed);
     }
 }

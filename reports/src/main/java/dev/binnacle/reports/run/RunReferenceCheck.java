@@ -1,6 +1,6 @@
 package dev.binnacle.reports.run;
 
-import dev.binnacle.reports.json.JsonObjectReader;
+import dev.binnacle.reports.json.JsonDocument;
 import dev.binnacle.reports.json.MalformedFileException;
 import java.util.HashSet;
 import java.util.List;
@@ -23,42 +23,45 @@ final class RunReferenceCheck {
         cases = run.activity().cases().stream().map(BenchCase::name).toList();
     }
 
-    InjectedFault fault(JsonObjectReader fields) throws MalformedFileException {
-        InjectedFault fault = InjectedFault.read(fields);
+    InjectedFault fault(JsonDocument line) throws MalformedFileException {
+        InjectedFault fault = line.as(InjectedFault.class);
         for (InjectedFault.FaultTarget target : fault.targets()) {
             for (String memberName : target.name().split(">", -1)) {
                 if (!memberName.equals("client")) {
-                    member(fields, memberName);
+                    member(line, memberName);
                 }
             }
         }
         return fault;
     }
 
-    TimelineSample sample(JsonObjectReader fields) throws MalformedFileException {
-        TimelineSample sample = TimelineSample.read(fields);
+    TimelineSample sample(JsonDocument line) throws MalformedFileException {
+        TimelineSample sample = line.as(TimelineSample.class);
         switch (sample) {
-            case TimelineSample.LeaderChange leader -> member(fields, leader.member());
+            case TimelineSample.LeaderChange leader -> member(line, leader.member());
             case TimelineSample.Throughput throughput
             when !workloads.contains(throughput.workload()) ->
-                throw fields.error("run.json has no workload \"" + throughput.workload() + "\", only " + workloads);
+                throw line.error("run.json has no workload \"" + throughput.workload() + "\", only " + workloads);
             case TimelineSample.Throughput _, TimelineSample.UnavailableWindow _ -> {}
         }
         return sample;
     }
 
-    Measurement measurement(JsonObjectReader fields) throws MalformedFileException {
-        Measurement measurement = Measurement.read(fields);
+    Measurement measurement(JsonDocument line) throws MalformedFileException {
+        Measurement measurement = line.as(Measurement.class);
+        if (measurement.metrics().isEmpty()) {
+            throw line.error("\"metrics\" is empty");
+        }
         run.environment().system(measurement.system());
         if (!cases.contains(measurement.benchCase())) {
-            throw fields.error("run.json has no case \"" + measurement.benchCase() + "\", only " + cases);
+            throw line.error("run.json has no case \"" + measurement.benchCase() + "\", only " + cases);
         }
         return measurement;
     }
 
-    private void member(JsonObjectReader fields, @Nullable String name) throws MalformedFileException {
+    private void member(JsonDocument line, @Nullable String name) throws MalformedFileException {
         if (name != null && !members.contains(name)) {
-            throw fields.error("run.json has no member \"" + name + "\", only "
+            throw line.error("run.json has no member \"" + name + "\", only "
                     + members.stream().sorted().toList());
         }
     }

@@ -36,11 +36,11 @@ public final class RunWriter implements Closeable {
     }
 
     public synchronized void fault(InjectedFault fault) throws IOException {
-        line(RunDirectory.FAULTS, JsonText.of(fault.json()));
+        line(RunDirectory.FAULTS, JsonText.of(fault));
     }
 
     public synchronized void sample(TimelineSample sample) throws IOException {
-        line(RunDirectory.SAMPLES, JsonText.of(sample.json()));
+        line(RunDirectory.SAMPLES, JsonText.of(sample));
     }
 
     public synchronized void latency(LatencyHistogram latency) throws IOException {
@@ -51,13 +51,13 @@ public final class RunWriter implements Closeable {
     }
 
     public synchronized void measurement(Measurement measurement) throws IOException {
-        line(RunDirectory.MEASUREMENTS, JsonText.of(measurement.json()));
+        line(RunDirectory.MEASUREMENTS, JsonText.of(measurement));
     }
 
     /** Writes {@code run.json} atomically. */
     public synchronized void finish(RunSummary run) throws IOException {
         Path temporaryFile = directory.resolve(RunDirectory.RUN + ".half");
-        Files.writeString(temporaryFile, JsonText.lines(run.json()));
+        Files.writeString(temporaryFile, JsonText.lines(run));
         Files.move(temporaryFile, directory.resolve(RunDirectory.RUN), StandardCopyOption.ATOMIC_MOVE);
     }
 

@@ -1,10 +1,8 @@
 package dev.binnacle.reports.run;
 
-import dev.binnacle.reports.json.JsonObjectReader;
-import dev.binnacle.reports.json.MalformedFileException;
-import java.util.LinkedHashMap;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.binnacle.reports.json.MayBeAbsent;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +18,8 @@ public record ValidatorResult(
         String summary,
         @Nullable Long checked,
         @Nullable Long tookMs,
+
+        @MayBeAbsent @JsonInclude(JsonInclude.Include.ALWAYS)
         List<Evidence> evidence) {
     private static final int VIOLATIONS_MAX = 20;
     private static final String NOT_JUDGED = "not-judged";
@@ -41,18 +41,6 @@ public record ValidatorResult(
         /** Evidence without a position or a file. */
         public static Evidence of(String text) {
             return new Evidence(text, null, null);
-        }
-
-        static Evidence read(JsonObjectReader fields) throws MalformedFileException {
-            return new Evidence(fields.text("text"), fields.optionalCount("atNs"), fields.optionalText("file"));
-        }
-
-        Map<String, @Nullable Object> json() {
-            Map<String, @Nullable Object> json = new LinkedHashMap<>();
-            json.put("text", text);
-            json.put("atNs", atNs);
-            json.put("file", file);
-            return json;
         }
     }
 
@@ -111,27 +99,5 @@ public record ValidatorResult(
 
     public ValidatorResult withDuration(long newTookMs) {
         return new ValidatorResult(name, verdict, summary, checked, newTookMs, evidence);
-    }
-
-    static ValidatorResult read(JsonObjectReader fields) throws MalformedFileException {
-        return new ValidatorResult(
-                fields.text("name"),
-                fields.enumValue("verdict", RunVerdict.class),
-                fields.text("summary"),
-                fields.optionalCount("checked"),
-                fields.optionalCount("tookMs"),
-                fields.optionalObjects("evidence", Evidence::read));
-    }
-
-    /** Returns the fields as in {@code run.json}. */
-    public Map<String, @Nullable Object> json() {
-        Map<String, @Nullable Object> json = new LinkedHashMap<>();
-        json.put("name", name);
-        json.put("verdict", verdict);
-        json.put("summary", summary);
-        json.put("checked", checked);
-        json.put("tookMs", tookMs);
-        json.put("evidence", evidence.stream().map(Evidence::json).toList());
-        return json;
     }
 }

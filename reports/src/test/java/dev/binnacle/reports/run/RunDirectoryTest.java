@@ -33,7 +33,7 @@ class RunDirectoryTest {
         RunDirectory read = RunDirectory.read(campaign);
 
         assertThat(read.run().verdict()).isEqualTo(RunVerdict.INVALID);
-        assertThat(JsonText.lines(read.run().json())).isEqualTo(Files.readString(campaign.resolve("run.json")));
+        assertThat(JsonText.lines(read.run())).isEqualTo(Files.readString(campaign.resolve("run.json")));
         assertThat(read.faults()).isEqualTo(CampaignFixture.faults());
         assertThat(read.samples(TimelineSample.Throughput.class))
                 .hasSize(CampaignFixture.SECONDS * CampaignFixture.WORKLOADS.size());
@@ -89,6 +89,34 @@ class RunDirectoryTest {
     }
 
     @Test
+    void a_seed_may_be_negative() throws Exception {
+        Path file = campaign.resolve("run.json");
+        Files.writeString(file, Files.readString(file).replace("\"seed\": 7", "\"seed\": " + Long.MIN_VALUE));
+
+        assertThat(RunDirectory.read(campaign).run().identity().seed()).isEqualTo(Long.MIN_VALUE);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "run.json | \"load\":\"closed\" | \"load\":\"none\" | \"connections\" is unknown in the load none",
+                "run.json | \"load\":\"open\" | \"load\":\"open\",\"streams\":1 | \"streams\" is unknown in the load open",
+                "measurements.jsonl | \"p50Us\" | \"p51Us\" | measurements.jsonl:1: \"metrics\" has \"p51Us\"; expected one of [perSecond,",
+            })
+    void a_malformed_bench_is_named_with_its_reason(String file, String from, String to, String message)
+            throws IOException {
+        Path bench = BenchFixture.write(directory.resolve("bench"), 1, 1, 0);
+        Files.writeString(
+                bench.resolve(file), Files.readString(bench.resolve(file)).replace(from, to));
+
+        assertThatThrownBy(() -> RunDirectory.read(bench))
+                .isInstanceOf(MalformedFileException.class)
+                .hasMessageContaining(message);
+    }
+
+    @Test
     void an_existing_run_is_not_overwritten() {
         assertThatThrownBy(() -> RunWriter.create(campaign))
                 .isInstanceOf(IOException.class)
@@ -109,15 +137,19 @@ class RunDirectoryTest {
             quoteCharacter = '`',
             value = {
                 "run.json | \"version\": 1 | \"version\": 2 | run.json:3: unsupported version 2; expected 1",
-                "run.json | \"backend\" | \"back\" | run.json:1: \"backend\" is missing",
-                "run.json | \"id\": | \"wings\": 2, \"id\": | \"wings\" is unknown; expected one of [",
+                "run.json | \"backend\": \"netns\", | `` | run.json:1: \"backend\" is missing",
+                "run.json | \"backend\" | \"cases\": [], \"backend\" | \"cases\" is unknown in a campaign",
+                "run.json | \"version\": 1 | \"wings\": 2, \"version\": 2 | run.json:3: unsupported version 2",
+                "run.json | \"members\": | \"wings\": 2, \"members\": | run.json:12: \"wings\" is unknown; expected one of [command,",
+                "run.json | \"n1\", | 1, | run.json:12: an element of \"members\" must be a string, not a whole number",
+                "run.json | \"id\": | \"wings\": 2, \"id\": | run.json:5: \"wings\" is unknown; expected one of [",
                 "run.json | \"INVALID\" | \"VALID\" | \"verdict\" is VALID, but the worst verdict of the validators is INVALID",
                 "run.json | \"started\": \" | \"started\": \"on | expected a time such as 2026-11-25T03:15:00Z",
                 "run.json | \"netns\" | \"clouds\" | \"backend\" is \"clouds\"; expected one of [testcontainers, netns",
                 "run.json | \"durationMs\": 60000 | \"durationMs\": -1 | run.json:10: \"durationMs\" is -1; it must not",
                 "run.json | \"durationMs\": 60000 | \"durationMs\": \"long\" | \"durationMs\" must be a whole number, not a string",
                 "run.json | \"durationMs\": 60000 | \"durationMs\": 99999999999999999999 | does not fit 64 bits",
-                "run.json | \"durationMs\": 60000 | \"durationMs\": null | \"durationMs\" must be a whole number, not null",
+                "run.json | \"durationMs\": 60000 | \"durationMs\": null | run.json:10: \"durationMs\" must not be null",
                 "run.json | \"kind\": \"campaign\" | \"kind\": \"picnic\" | \"kind\" is \"picnic\"; expected one of [campaign, bench]",
                 "run.json | \"seed\": 7 | \"seed\": 7, \"seed\": 8 | run.json:7: Duplicate Object property \"seed\"",
                 "run.json | \"seed\": 7 | \"seed\": 7.5 | \"seed\" must be a whole number, not a number",
@@ -127,6 +159,9 @@ class RunDirectoryTest {
                 "faults.jsonl | \"toNs\":12500000000, | `` | faults.jsonl:1: \"healed\" requires \"toNs\"",
                 "faults.jsonl | \"fromNs\":8000000000 | \"fromNs\":13000000000 | faults.jsonl:1: the interval ends before it starts",
                 "samples.jsonl | \"member\":\"n1\" | \"member\":\"m1\" | samples.jsonl:1: run.json has no member \"m1\"",
+                "samples.jsonl | \"kind\":\"leader\" | \"kind\":\"cook\" | samples.jsonl:1: \"kind\" is \"cook\"; expected one of [throughput,",
+                "samples.jsonl | \"member\": | \"wings\":2,\"member\": | samples.jsonl:1: \"wings\" is unknown",
+                "faults.jsonl | \"isVerified\":true | \"isVerified\":1 | faults.jsonl:1: \"isVerified\" must be true or false",
                 "samples.jsonl | \"workload\":\"lease\" | \"workload\":\"tax\" | samples.jsonl:10: run.json has no workload \"tax\"",
                 "latency.hlog | Tag=put | Tag put | latency.hlog:4: expected Tag=NAME,start,length,max,histogram",
                 "latency.hlog | ,HISTFAAA | ,HISTFBBB | latency.hlog:4: the histogram is malformed",

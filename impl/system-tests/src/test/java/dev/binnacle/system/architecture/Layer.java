@@ -33,6 +33,7 @@ enum Layer {
     ETCD,
     DIAGNOSIS,
     TRANSLATION,
+    CLUSTER,
     CONFIG,
     DATADIR,
     INSPECT,
@@ -61,6 +62,7 @@ enum Layer {
                 replicationAnd(CLI, STORE, WAL_FORMAT, BACKEND, BACKUP, ETCD, INSPECT, CONFIG, DATADIR);
             case ETCD -> List.of(STATEMACHINE, STORE, TLS);
             case TRANSLATION -> List.of(ETCD, CHECKER);
+            case CLUSTER -> List.of(LOCAL, ETCD);
             case INSPECT -> List.of(STATEMACHINE, CLI, STORE, BACKEND, BACKUP, TLS, ETCD, DIAGNOSIS, DATADIR);
             case WAL_DISK -> List.of(WAL_FORMAT);
             case WAL_CHRONICLE -> List.of(RAFT, WAL_FORMAT, WAL_LOG, WAL_DISK);
@@ -68,22 +70,9 @@ enum Layer {
             case SIMULATION -> ofNodeAnd(NODE, HISTORY, CHECKER, TRANSLATION, SPEC);
             case MUTATION -> List.of(CLI, SIMULATION, SPEC);
             case HARNESS -> List.of(LOCAL, HISTORY, CHECKER);
-            case FAULTS -> List.of(CLI, LOCAL, STORE, BACKUP, HARNESS, HISTORY, CHECKER, ETCD, TRANSLATION, REPORTS);
-            case TESTING ->
-                replicationAnd(
-                        CLI,
-                        HISTORY,
-                        CHECKER,
-                        TRANSLATION,
-                        TLS,
-                        TRANSPORT,
-                        ETCD,
-                        LOCAL,
-                        CONFIG,
-                        DATADIR,
-                        NODE,
-                        SERVER,
-                        BACKUPCOMMANDS);
+            case FAULTS ->
+                List.of(CLI, LOCAL, CLUSTER, STORE, BACKUP, HARNESS, HISTORY, CHECKER, ETCD, TRANSLATION, REPORTS);
+            case TESTING -> ofTesting();
             case CONFIG -> List.of(CLI, REPLICATION, TLS, RAFT, BACKUP, TRANSPORT, ETCD);
             case DATADIR ->
                 replicationAnd(RAFT, STORE, WAL_FORMAT, WAL_LOG, WAL_CHRONICLE, BACKEND, BACKUP, ETCD, CONFIG);
@@ -103,6 +92,24 @@ enum Layer {
                         DATADIR);
             case SERVER -> ofNodeAnd(NODE, TLS);
         };
+    }
+
+    private static List<Layer> ofTesting() {
+        return replicationAnd(
+                CLI,
+                HISTORY,
+                CHECKER,
+                TRANSLATION,
+                TLS,
+                TRANSPORT,
+                ETCD,
+                LOCAL,
+                CLUSTER,
+                CONFIG,
+                DATADIR,
+                NODE,
+                SERVER,
+                BACKUPCOMMANDS);
     }
 
     private static List<Layer> replicationAnd(Layer... others) {

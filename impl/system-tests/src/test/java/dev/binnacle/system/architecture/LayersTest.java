@@ -213,6 +213,7 @@ class LayersTest {
                         Layer.TRANSPORT,
                         Layer.ETCD,
                         Layer.LOCAL,
+                        Layer.CLUSTER,
                         Layer.HARNESS,
                         Layer.FAULTS,
                         Layer.TESTING,

@@ -4,6 +4,7 @@ import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.AuthEnableRequest;
 import dev.binnacle.etcd.api.AuthGrpc;
 import dev.binnacle.etcd.api.AuthRoleAddRequest;
@@ -17,7 +18,6 @@ import dev.binnacle.etcd.api.LeaseGrpc;
 import dev.binnacle.etcd.api.Permission;
 import dev.binnacle.etcd.api.PutRequest;
 import dev.binnacle.etcd.api.RangeRequest;
-import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.Poll;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;

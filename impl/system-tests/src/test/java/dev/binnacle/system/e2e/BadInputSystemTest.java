@@ -3,8 +3,8 @@ package dev.binnacle.system.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.seeds.Seeds;
-import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.Launcher;
 import dev.binnacle.testing.server.RunningServer;
 import io.grpc.Status;

@@ -2,8 +2,8 @@ package dev.binnacle.system.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.local.FreePort;
-import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;
 import dev.binnacle.testing.server.ServerProcess;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.backend.BackendConfig;
 import dev.binnacle.backend.RocksBackend;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.AlarmRequest;
 import dev.binnacle.etcd.api.AlarmResponse;
 import dev.binnacle.etcd.api.CompactionRequest;
-import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;
 import java.io.IOException;
@@ -85,7 +85,7 @@ class CorruptionSystemTest {
     void the_leader_raises_an_alarm_after_the_periodic_check() {
         stopAll();
         loseRecord(2);
-        cluster.start("--corrupt-check-time=200ms");
+        cluster.startWithoutRead("--corrupt-check-time=200ms");
 
         assertThat(awaitAlarm().getAlarms(0).getAlarm().name()).isEqualTo("CORRUPT");
     }

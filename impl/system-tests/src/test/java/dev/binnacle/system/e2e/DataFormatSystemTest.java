@@ -3,6 +3,7 @@ package dev.binnacle.system.e2e;
 import static com.google.protobuf.ByteString.copyFromUtf8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.AuthGrpc;
 import dev.binnacle.etcd.api.AuthenticateRequest;
 import dev.binnacle.etcd.api.HashKVRequest;
@@ -14,7 +15,6 @@ import dev.binnacle.etcd.api.PutRequest;
 import dev.binnacle.etcd.api.RangeRequest;
 import dev.binnacle.etcd.api.RangeResponse;
 import dev.binnacle.local.FreePort;
-import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.RunningServer;
 import io.grpc.Metadata;
 import io.grpc.stub.MetadataUtils;

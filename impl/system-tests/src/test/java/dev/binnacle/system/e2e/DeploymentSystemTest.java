@@ -3,12 +3,12 @@ package dev.binnacle.system.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.FlagOptions;
 import dev.binnacle.config.MemberConfig;
 import dev.binnacle.local.FreePort;
-import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.EmbeddedLauncher;
 import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;

@@ -2,11 +2,11 @@ package dev.binnacle.system.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.LeaseGrantRequest;
 import dev.binnacle.etcd.api.LeaseGrpc;
 import dev.binnacle.etcd.api.LeaseKeepAliveRequest;
 import dev.binnacle.etcd.api.LeaseKeepAliveResponse;
-import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.RunningServer;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;

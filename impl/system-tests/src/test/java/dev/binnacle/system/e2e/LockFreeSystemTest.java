@@ -3,12 +3,12 @@ package dev.binnacle.system.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.WatchCreateRequest;
 import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.etcd.api.WatchResponse;
 import dev.binnacle.system.e2e.LockWaits.LockWait;
-import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.EmbeddedLauncher;
 import dev.binnacle.testing.server.Poll;
 import io.grpc.stub.StreamObserver;

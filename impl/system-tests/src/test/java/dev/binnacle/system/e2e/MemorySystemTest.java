@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.DefragmentRequest;
 import dev.binnacle.etcd.api.KVGrpc;
 import dev.binnacle.etcd.api.LeaseGrantRequest;
@@ -17,7 +18,6 @@ import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.SnapshotRequest;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.local.FreePort;
-import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;
 import io.grpc.stub.BlockingClientCall;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonParser;
 import com.google.protobuf.ByteString;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.PutRequest;
 import dev.binnacle.etcd.api.RequestOp;
 import dev.binnacle.etcd.api.TxnRequest;
 import dev.binnacle.local.FreePort;
-import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.Poll;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -111,7 +111,7 @@ class OperationSystemTest {
 
     @Test
     void a_slow_request_is_logged_without_values() {
-        cluster.start("--warning-unary-request-duration=1ns");
+        cluster.startWithoutRead("--warning-unary-request-duration=1ns");
         try (EtcdClient client = new EtcdClient(clientPort)) {
             RequestOp put = RequestOp.newBuilder()
                     .setRequestPut(PutRequest.newBuilder()
@@ -140,7 +140,7 @@ class OperationSystemTest {
         List<String> flags = new ArrayList<>(files.flags());
         flags.removeIf(flag -> flag.startsWith("--peer-"));
         flags.add("--listen-client-urls=https://127.0.0.1:" + securePort);
-        cluster.start(flags.toArray(String[]::new));
+        cluster.startWithoutRead(flags.toArray(String[]::new));
         try (EtcdClient stranger = new EtcdClient(securePort, files.clientContext(null))) {
             assertThatThrownBy(() -> stranger.put("a", "1")).hasMessageContaining("UNAVAILABLE");
 

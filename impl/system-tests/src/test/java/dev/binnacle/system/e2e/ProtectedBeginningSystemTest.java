@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.cli.Main;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.AuthDisableRequest;
 import dev.binnacle.etcd.api.AuthEnableRequest;
 import dev.binnacle.etcd.api.AuthRoleAddRequest;
 import dev.binnacle.etcd.api.AuthUserAddRequest;
 import dev.binnacle.etcd.api.AuthUserGrantRoleRequest;
-import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;
 import java.io.ByteArrayOutputStream;
@@ -97,12 +97,13 @@ class ProtectedBeginningSystemTest {
             throws IOException {
         try (TestCluster cluster = cluster("new", size)) {
             switch (beginning) {
-                case EMPTY -> cluster.start(PASSWORD);
+                case EMPTY -> cluster.startWithoutRead(PASSWORD);
                 case INITIAL_RESTORE ->
-                    cluster.start(PASSWORD, "--initial-cluster-state=auto", "--initial-restore=" + snapshotWith(users));
+                    cluster.startWithoutRead(
+                            PASSWORD, "--initial-cluster-state=auto", "--initial-restore=" + snapshotWith(users));
                 case RESTORE_COMMAND -> {
                     cluster.restore(0, snapshotWith(users));
-                    cluster.start(PASSWORD);
+                    cluster.startWithoutRead(PASSWORD);
                 }
             }
 
@@ -133,7 +134,7 @@ class ProtectedBeginningSystemTest {
 
     @Test
     void root_can_turn_logins_off_for_good() throws IOException {
-        try (TestCluster cluster = cluster("new", 1).start(PASSWORD)) {
+        try (TestCluster cluster = cluster("new", 1).startWithoutRead(PASSWORD)) {
             var _ = cluster.client(0)
                     .login("root", "secret")
                     .auth()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.config.ConfigException;
 import dev.binnacle.config.ConfigLoader;
 import dev.binnacle.config.MemberConfig;
@@ -12,7 +13,6 @@ import dev.binnacle.etcd.api.WatchCreateRequest;
 import dev.binnacle.etcd.api.WatchGrpc;
 import dev.binnacle.etcd.api.WatchRequest;
 import dev.binnacle.local.FreePort;
-import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.EmbeddedLauncher;
 import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;

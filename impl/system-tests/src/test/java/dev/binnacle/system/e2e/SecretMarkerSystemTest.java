@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.binnacle.cli.Main;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.AuthUserAddRequest;
-import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;
 import dev.binnacle.testing.server.ServerProcess;

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The library's cluster without its proxies, and with etcd's default flags. The members run in this JVM, unless a
@@ -32,11 +33,20 @@ final class TestCluster extends LocalCluster {
         super(directory, memberCount, LAUNCHER, certificates.flags(), certificates.clientContext(certificates));
     }
 
-    /** Starts all members and waits until they serve clients. */
+    /** Starts all members and waits until they are ready. */
     TestCluster start(String... moreFlags) {
+        return startAll(this::awaitReady, moreFlags);
+    }
+
+    /** Starts all members and sends them nothing, for flags with which they would refuse or log the cluster's read. */
+    TestCluster startWithoutRead(String... moreFlags) {
+        return startAll(this::awaitOpen, moreFlags);
+    }
+
+    private TestCluster startAll(Consumer<List<Integer>> wait, String... moreFlags) {
         members().forEach(member -> launch(member, moreFlags));
         try {
-            awaitReady(members());
+            wait.accept(members());
         } catch (AssertionError e) {
             close();
             throw e;
@@ -62,7 +72,7 @@ final class TestCluster extends LocalCluster {
     }
 
     int awaitLeader() {
-        return awaitLeader(this::running, this::client);
+        return awaitLeader(this::running);
     }
 
     long memberId(int member) {

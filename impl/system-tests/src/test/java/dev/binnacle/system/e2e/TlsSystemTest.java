@@ -3,7 +3,7 @@ package dev.binnacle.system.e2e;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.binnacle.testing.cluster.EtcdClient;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;
 import io.grpc.Status;

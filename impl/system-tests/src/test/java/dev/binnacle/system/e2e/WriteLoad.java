@@ -1,7 +1,7 @@
 package dev.binnacle.system.e2e;
 
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.RangeResponse;
-import dev.binnacle.testing.cluster.EtcdClient;
 import dev.binnacle.testing.server.Poll;
 import io.grpc.StatusRuntimeException;
 import java.util.ArrayList;

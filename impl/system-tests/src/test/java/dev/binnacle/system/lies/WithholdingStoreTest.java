@@ -3,6 +3,7 @@ package dev.binnacle.system.lies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.binnacle.checker.etcd.EtcdRequest;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.faults.checks.HistoryCheck;
 import dev.binnacle.faults.client.Endpoint;
 import dev.binnacle.faults.client.WatchRecorder;
@@ -22,7 +23,6 @@ import dev.binnacle.reports.run.RunVerdict;
 import dev.binnacle.reports.run.ValidatorResult;
 import dev.binnacle.system.lies.Omission.Extent;
 import dev.binnacle.testing.EtcdCluster;
-import dev.binnacle.testing.cluster.EtcdClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package dev.binnacle.testing.cluster;
 
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.api.AuthEnableRequest;
 import dev.binnacle.etcd.api.AuthGrpc;
 import dev.binnacle.etcd.api.AuthRoleAddRequest;
@@ -16,6 +17,7 @@ import io.grpc.StatusRuntimeException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /** The users of a cluster. Each has a role of the same name. */
@@ -29,6 +31,11 @@ final class ClusterUsers {
         if (!given.isEmpty()) {
             users.putIfAbsent(ROOT, new User(ROOT, UUID.randomUUID().toString(), List.of()));
         }
+    }
+
+    /** Empty if there are no users. */
+    Optional<String> rootPassword() {
+        return Optional.ofNullable(users.get(ROOT)).map(User::password);
     }
 
     /** Returns a client that may do everything. It logs in each time, because tokens do not survive restarts. */

@@ -1,53 +1,43 @@
 package dev.binnacle.testing.cluster;
 
-import dev.binnacle.etcd.api.StatusResponse;
-import dev.binnacle.local.FreePort;
+import dev.binnacle.cluster.EtcdClient;
+import dev.binnacle.cluster.MemberCluster;
 import dev.binnacle.local.MemberSpec;
 import dev.binnacle.testing.server.Launcher;
-import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.server.RunningServer;
 import dev.binnacle.testing.spi.ClusterControl;
 import io.netty.handler.ssl.SslContext;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The members of a cluster on this machine, numbered from 0: their ports, flags and data dirs. */
-public class LocalCluster implements AutoCloseable {
+/** A cluster for tests: a {@link Launcher} starts its members, and a failed wait is an {@link AssertionError}. */
+public class LocalCluster extends MemberCluster<RunningServer, EtcdClient> {
     static final String HOST = "127.0.0.1";
 
-    private record Ports(int client, int peer) {}
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
+    private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(60);
 
     private final Path directory;
     private final Launcher launcher;
     private final List<String> extraFlags;
-    private final @Nullable SslContext tls;
-    private final List<Ports> listenPorts = new CopyOnWriteArrayList<>();
-    private final List<Integer> advertisedPeerPorts = new CopyOnWriteArrayList<>();
-    private final Set<Integer> removed = ConcurrentHashMap.newKeySet();
-    private final Map<Integer, RunningServer> servers = new ConcurrentHashMap<>();
-    private final Map<Integer, EtcdClient> clients = new ConcurrentHashMap<>();
+    private final boolean usesTls;
 
     /** @param tls for the clients of this class, if {@code extraFlags} set up TLS on both ports */
+    @SuppressWarnings("this-escape") // adding a member calls only final methods
     public LocalCluster(
             Path directory, int memberCount, Launcher launcher, List<String> extraFlags, @Nullable SslContext tls)
             throws IOException {
+        super(spec -> new EtcdClient(spec.clientAddress().getPort(), tls));
         this.directory = directory;
         this.launcher = launcher;
         this.extraFlags = extraFlags;
-        this.tls = tls;
+        this.usesTls = tls != null;
         for (int i = 0; i < memberCount; i++) {
             reserveMember();
         }
@@ -55,84 +45,36 @@ public class LocalCluster implements AutoCloseable {
 
     /** Returns the number of another member, which still has to be added to the running cluster. */
     public final int reserveMember() throws IOException {
-        Ports ports = new Ports(FreePort.next(), FreePort.next());
-        advertisedPeerPorts.add(ports.peer());
-        listenPorts.add(ports);
-        return size() - 1;
-    }
-
-    /** Makes others reach a member through a proxy. */
-    void advertisePeerPort(int member, int port) {
-        advertisedPeerPorts.set(member, port);
-    }
-
-    /** For a member that was removed from the cluster: it is left out of {@code --initial-cluster}. */
-    public void markRemoved(int member) {
-        removed.add(member);
-    }
-
-    public final int size() {
-        return listenPorts.size();
-    }
-
-    /** The members that were not removed. */
-    public List<Integer> members() {
-        return IntStream.range(0, size())
-                .filter(member -> !removed.contains(member))
-                .boxed()
-                .toList();
-    }
-
-    /** Those of {@link #members} that have started and not ended. */
-    public List<Integer> running() {
-        return members().stream()
-                .filter(member -> servers.containsKey(member) && server(member).isAlive())
-                .toList();
+        String name = ClusterControl.name(size());
+        return add(MemberSpec.onFreePorts(name, directory.resolve(name + ".data"), usesTls));
     }
 
     public int clientPort(int member) {
-        return listenPorts.get(member).client();
+        return spec(member).clientAddress().getPort();
     }
 
     public int peerPort(int member) {
-        return listenPorts.get(member).peer();
+        return spec(member).peerListenPort();
     }
 
     public String peerUrl(int member) {
-        return url(advertisedPeerPorts.get(member));
-    }
-
-    private String url(int port) {
-        return (tls == null ? "http://" : "https://") + HOST + ":" + port;
+        return spec(member).peerUrl();
     }
 
     public Path dataDir(int member) {
-        return directory.resolve(ClusterControl.name(member) + ".data");
-    }
-
-    private MemberSpec specOf(int member) {
-        return new MemberSpec(
-                ClusterControl.name(member),
-                dataDir(member),
-                url(clientPort(member)),
-                peerUrl(member),
-                url(peerPort(member)));
-    }
-
-    private List<MemberSpec> specs() {
-        return members().stream().map(this::specOf).toList();
+        return spec(member).dataDir();
     }
 
     /** The flags of a member, followed by {@code more}, which override them. */
     public List<String> flags(int member, String... more) {
-        List<String> flags = specOf(member).flags(specs());
+        List<String> flags = spec(member).flags(specs());
         flags.addAll(extraFlags);
         flags.addAll(List.of(more));
         return flags;
     }
 
     public void restore(int member, Path snapshot) throws IOException {
-        launcher.restore(snapshot, specOf(member).identityFlags(specs()));
+        launcher.restore(snapshot, spec(member).identityFlags(specs()));
     }
 
     /** Starts a member without waiting for it. */
@@ -142,50 +84,42 @@ public class LocalCluster implements AutoCloseable {
 
     /** Starts a member in another way than the others. */
     public RunningServer launch(int member, Launcher other, String... moreFlags) {
-        RunningServer server = other.launch(flags(member, moreFlags));
-        servers.put(member, server);
-        return server;
+        try {
+            return start(member, (_, _) -> other.launch(flags(member, moreFlags)));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
-    /** Waits until these members serve clients. Fails as soon as one of them ends. */
     public void awaitReady(Collection<Integer> members) {
+        try {
+            awaitReady(members, START_TIMEOUT);
+        } catch (IOException e) {
+            throw new AssertionError(e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Waits only until these members have logged that they accept calls, for members that may be unable to answer a
+     * read. Fails as soon as one of them ends.
+     */
+    public void awaitOpen(Collection<Integer> members) {
         RunningServer.awaitAllReady(members.stream().map(this::server).toList());
     }
 
-    /** The latest start of a member. */
-    public RunningServer server(int member) {
-        return Objects.requireNonNull(servers.get(member), "the member has never started");
+    public int awaitLeader(Supplier<List<Integer>> candidates) {
+        try {
+            return awaitLeader(candidates, LEADER_TIMEOUT);
+        } catch (IOException e) {
+            throw new AssertionError(e.getMessage(), e);
+        }
     }
 
-    /** A client of this member only. It belongs to the cluster. */
+    /** Its next call does not fail only because the member was down earlier. */
+    @Override
     public EtcdClient client(int member) {
-        EtcdClient client = clients.computeIfAbsent(member, each -> new EtcdClient(clientPort(each), tls));
+        EtcdClient client = super.client(member);
         client.reconnect();
         return client;
-    }
-
-    /** Waits until these members report the same one of them as their leader, and returns it. */
-    public static int awaitLeader(Supplier<List<Integer>> candidates, IntFunction<EtcdClient> clients) {
-        return Poll.await("a leader", () -> {
-            List<Integer> members = candidates.get();
-            if (members.isEmpty()) {
-                throw new IllegalStateException(
-                        "there can be no leader: no majority of the members is running and connected");
-            }
-            Map<Long, Integer> numbers = new HashMap<>();
-            Set<Long> leaderIds = new HashSet<>();
-            for (int member : members) {
-                StatusResponse status = clients.apply(member).status();
-                numbers.put(status.getHeader().getMemberId(), member);
-                leaderIds.add(status.getLeader());
-            }
-            return leaderIds.size() == 1 ? numbers.get(leaderIds.iterator().next()) : null;
-        });
-    }
-
-    @Override
-    public void close() {
-        clients.values().forEach(EtcdClient::close);
-        servers.values().forEach(RunningServer::kill);
     }
 }

@@ -1,5 +1,7 @@
 package dev.binnacle.testing.cluster;
 
+import dev.binnacle.cluster.EtcdClient;
+import dev.binnacle.cluster.RootRefusedException;
 import dev.binnacle.etcd.api.AlarmRequest;
 import dev.binnacle.etcd.api.AlarmType;
 import dev.binnacle.etcd.api.LeaseGrpc;
@@ -22,8 +24,6 @@ import dev.binnacle.testing.server.MemberLogAppender;
 import dev.binnacle.testing.server.Poll;
 import dev.binnacle.testing.spi.ClusterControl;
 import dev.binnacle.testing.spi.ClusterOptions;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -78,6 +78,7 @@ public final class ProxiedCluster implements ClusterControl {
         this.tls =
                 mode == ClusterOptions.Tls.NONE ? null : ClientTls.create(directory, mode == ClusterOptions.Tls.MUTUAL);
         this.users = new ClusterUsers(options.security().users());
+        users.rootPassword().ifPresent(cluster::useRootPassword);
         this.seed = options.seed();
         this.random = new Random(seed);
         this.faults = new NetworkFaults(seed);
@@ -127,7 +128,9 @@ public final class ProxiedCluster implements ClusterControl {
         Runtime.getRuntime().addShutdownHook(shutdownHook);
         for (int member : members) {
             proxies.add(new MemberProxies(member, cluster, tls, faults, callers, recorder));
-            cluster.advertisePeerPort(member, proxies.get(member).peerPort());
+            cluster.replaceSpec(
+                    member,
+                    cluster.spec(member).behindPeerPort(proxies.get(member).peerPort()));
         }
         if (snapshot != null) {
             Path copy = Files.copy(snapshot, directory.resolve("snapshot.db")); // where containers can read it
@@ -136,7 +139,7 @@ public final class ProxiedCluster implements ClusterControl {
             }
         }
         members.forEach(this::launch);
-        cluster.awaitReady(members);
+        awaitFirstStart();
         changes.startAt(Poll.await("the users and the initial data", this::setUp));
         for (int member : members) {
             memberIds.add(Poll.await("the id of a member", () -> root(member).status())
@@ -147,18 +150,22 @@ public final class ProxiedCluster implements ClusterControl {
         }
     }
 
-    /** Creates the users and returns all keys. */
-    private RangeResponse setUp() {
+    private void awaitFirstStart() {
         try {
-            users.create(cluster.client(0));
-            return root(0).getPrefix("");
-        } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.INVALID_ARGUMENT) {
+            cluster.awaitReady(members);
+        } catch (AssertionError e) {
+            if (e.getCause() instanceof RootRefusedException) {
                 throw new IllegalStateException(
                         e.getMessage() + "; a snapshot with authentication needs withUser(\"root\", itsPassword)", e);
             }
             throw e;
         }
+    }
+
+    /** Creates the users and returns all keys. */
+    private RangeResponse setUp() {
+        users.create(cluster.client(0));
+        return root(0).getPrefix("");
     }
 
     private void launch(int member) {
@@ -203,7 +210,14 @@ public final class ProxiedCluster implements ClusterControl {
 
     @Override
     public int leader() {
-        return LocalCluster.awaitLeader(this::majority, this::root);
+        return cluster.awaitLeader(() -> {
+            List<Integer> majority = majority();
+            if (majority.isEmpty()) {
+                throw new IllegalStateException(
+                        "there can be no leader: no majority of the members is running and connected");
+            }
+            return majority;
+        });
     }
 
     @Override
@@ -231,14 +245,10 @@ public final class ProxiedCluster implements ClusterControl {
     public synchronized void start(int member) {
         if (!isRunning(member)) {
             launch(member);
-            awaitMajority();
+            List<Integer> majority = majority();
+            cluster.awaitOpen(majority); // other faults, such as a long delay, may keep them from answering
+            majority.forEach(this::observe);
         }
-    }
-
-    private void awaitMajority() {
-        List<Integer> majority = majority();
-        cluster.awaitReady(majority);
-        majority.forEach(this::observe);
     }
 
     @Override
@@ -323,7 +333,8 @@ public final class ProxiedCluster implements ClusterControl {
     public synchronized void heal() {
         faults.heal();
         members.stream().filter(member -> !isRunning(member)).forEach(this::launch);
-        awaitMajority();
+        cluster.awaitReady(members);
+        members.forEach(this::observe);
         leader();
         fullDisks.forEach(member -> changeAlarm(member, AlarmRequest.AlarmAction.DEACTIVATE));
         fullDisks.clear();

@@ -1,5 +1,6 @@
 package dev.binnacle.testing.server;
 
+import dev.binnacle.cluster.RunningMember;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -7,7 +8,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /** A member from one start until its end. Thread-safe. */
-public abstract class RunningServer implements AutoCloseable {
+public abstract class RunningServer implements RunningMember, AutoCloseable {
     private static final String READY = "ready to serve client requests";
     private static final int LOG_LENGTH_MAX = 1_000_000;
     private static final long TIMEOUT_S = 90;
@@ -43,11 +44,17 @@ public abstract class RunningServer implements AutoCloseable {
         }
     }
 
+    @Override
+    public final String recentLog() {
+        return log();
+    }
+
+    @Override
     public final boolean isAlive() {
         return !exitCode.isDone();
     }
 
-    /** Waits until it serves clients. */
+    /** Waits until it logs that it accepts calls. A learner does that too, and a member without a majority may. */
     public final RunningServer awaitReady() {
         await(ready, "is not ready");
         assertRunning();
@@ -71,7 +78,7 @@ public abstract class RunningServer implements AutoCloseable {
         }
     }
 
-    /** Ends it at once, and waits for that. */
+    @Override
     public final void kill() {
         if (isAlive()) {
             signalEnd(false);

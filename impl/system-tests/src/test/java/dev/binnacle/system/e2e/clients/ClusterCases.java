@@ -50,9 +50,7 @@ final class ClusterCases {
 
     private static void resume(Members members) throws Exception {
         members.signal("CONT", 0, 1, 2);
-        for (int member = 0; member < 3; member++) {
-            members.awaitServing(member);
-        }
+        members.awaitServing(members.members());
     }
 
     /** With authentication, because a restart also ends the member's tokens. */

@@ -1,29 +1,26 @@
 package dev.binnacle.system.e2e.clients;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import dev.binnacle.cluster.EtcdClient;
+import dev.binnacle.cluster.MemberCluster;
+import dev.binnacle.cluster.MemberProcess;
 import dev.binnacle.etcd.api.AuthGrpc;
-import dev.binnacle.etcd.api.MaintenanceGrpc;
-import dev.binnacle.etcd.api.StatusResponse;
 import dev.binnacle.local.Directories;
-import dev.binnacle.local.FreePort;
 import dev.binnacle.local.ManagedProcess;
 import dev.binnacle.local.MemberSpec;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 
-/** The processes of one cluster. */
-final class Members implements AutoCloseable {
+/** A cluster of one kind. Its members have the user root, whose password is its name. */
+final class Members extends MemberCluster<MemberProcess, EtcdClient> {
     /** The cases of one kind share a cluster, and run one after the other. */
     enum Kind {
         /** Its heap admits more snapshots than its database does. */
@@ -60,27 +57,25 @@ final class Members implements AutoCloseable {
     final Kind kind;
     private final Path folder;
     private final List<String> command;
-    private final List<MemberSpec> specs = new ArrayList<>();
-    private final Map<Integer, ManagedProcess> processes = new HashMap<>();
 
     Members(Kind kind, List<String> command, Path folder) {
+        super(spec -> new EtcdClient(spec.clientAddress().getPort()));
         this.kind = kind;
         this.command = command;
         this.folder = folder;
+        useRootPassword("root");
     }
 
     /** Starts a new cluster that has the user root, but no authentication yet. */
     void found() throws Exception {
         Files.createDirectories(folder);
-        while (specs.size() < kind.count) {
+        while (size() < kind.count) {
             addSpec();
         }
-        for (int member = 0; member < kind.count; member++) {
+        for (int member : members()) {
             launch(member, command, "new");
         }
-        for (int member = 0; member < kind.count; member++) {
-            awaitServing(member);
-        }
+        awaitServing(members());
         try (PlainClient client = new PlainClient(port(0))) {
             client.call(AuthGrpc.getUserAddMethod(), PlainClient.credentialsOf("root"));
             client.call(AuthGrpc.getUserGrantRoleMethod(), "user: 'root' role: 'root'");
@@ -88,14 +83,8 @@ final class Members implements AutoCloseable {
     }
 
     MemberSpec addSpec() throws IOException {
-        String name = "m" + specs.size();
-        var spec = new MemberSpec(
-                name,
-                folder.resolve(name),
-                "http://127.0.0.1:" + FreePort.next(),
-                "http://127.0.0.1:" + FreePort.next());
-        specs.add(spec);
-        return spec;
+        String name = "m" + size();
+        return spec(add(MemberSpec.onFreePorts(name, folder.resolve(name), false)));
     }
 
     void start(int member) throws IOException {
@@ -103,24 +92,28 @@ final class Members implements AutoCloseable {
     }
 
     void launch(int member, List<String> program, String clusterState) throws IOException {
-        List<String> line = new ArrayList<>(program);
-        line.addAll(specs.get(member).flags(specs));
-        line.addAll(kind.flags);
-        line.addAll(List.of("--bcrypt-cost=4", "--initial-cluster-state=" + clusterState));
-        String options = "-XX:TieredStopAtLevel=1 -Xmx" + kind.heapMib + "m";
-        processes.put(member, ManagedProcess.start(line, Map.of("BINNACLE_JAVA_OPTS", options), log(member)));
+        Map<String, String> environment =
+                Map.of("BINNACLE_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Xmx" + kind.heapMib + "m");
+        start(member, (spec, cluster) -> {
+            List<String> line = new ArrayList<>(program);
+            line.addAll(spec.flags(cluster));
+            line.addAll(kind.flags);
+            line.addAll(List.of("--bcrypt-cost=4", "--initial-cluster-state=" + clusterState));
+            return new MemberProcess(ManagedProcess.start(line, environment, log(member)), log(member));
+        });
     }
 
-    /** Asks for {@code /health}, which needs no login. */
-    void awaitServing(int member) throws Exception {
-        Waits.until("member " + member + " serves", () -> {
-            try (Socket socket = connect(member)) {
-                socket.getOutputStream().write("GET /health HTTP/1.0\r\n\r\n".getBytes(UTF_8));
-                return new String(socket.getInputStream().readAllBytes(), UTF_8).contains("\"health\":\"true\"");
-            } catch (IOException notYet) {
-                return false;
-            }
-        });
+    void awaitServing(int member) throws IOException {
+        awaitServing(List.of(member));
+    }
+
+    /** Leaves no connection open, because the cases count a member's connections and need room for new ones. */
+    void awaitServing(List<Integer> awaited) throws IOException {
+        try {
+            awaitReady(awaited, Waits.PATIENCE);
+        } finally {
+            awaited.forEach(this::disconnect);
+        }
     }
 
     Socket connect(int member) throws IOException {
@@ -129,16 +122,12 @@ final class Members implements AutoCloseable {
         return socket;
     }
 
-    int leader() throws Exception {
-        for (int member = 0; member < kind.count; member++) {
-            try (PlainClient client = new PlainClient(port(member))) {
-                StatusResponse status = client.call(MaintenanceGrpc.getStatusMethod(), "");
-                if (status.getLeader() == status.getHeader().getMemberId()) {
-                    return member;
-                }
-            }
+    int leader() throws IOException {
+        try {
+            return awaitLeader(this::running, Waits.PATIENCE);
+        } finally {
+            members().forEach(this::disconnect);
         }
-        throw new IllegalStateException("no member is the leader");
     }
 
     int after(int member) {
@@ -155,19 +144,19 @@ final class Members implements AutoCloseable {
     }
 
     ManagedProcess process(int member) {
-        return Objects.requireNonNull(processes.get(member));
+        return server(member).process();
     }
 
     int port(int member) {
-        return Integer.parseInt(specs.get(member).clientUrls().replaceAll(".*:", ""));
+        return spec(member).clientAddress().getPort();
     }
 
     Path dataDir(int member) {
-        return specs.get(member).dataDir();
+        return spec(member).dataDir();
     }
 
     Path log(int member) {
-        return logOf(specs.get(member).name());
+        return logOf(spec(member).name());
     }
 
     Path logOf(String name) {
@@ -175,10 +164,14 @@ final class Members implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
-        processes.values().forEach(ManagedProcess::kill);
-        for (MemberSpec spec : specs) {
-            Directories.delete(spec.dataDir());
+    public void close() {
+        super.close();
+        try {
+            for (MemberSpec spec : specs()) {
+                Directories.delete(spec.dataDir());
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

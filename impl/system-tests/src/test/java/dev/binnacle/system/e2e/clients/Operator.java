@@ -9,7 +9,6 @@ import dev.binnacle.etcd.refusal.Refusal;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -51,7 +50,7 @@ final class Operator implements AutoCloseable {
         if (withUsers != hasAuthentication) {
             setAuthentication(withUsers);
         }
-        entry = leader();
+        entry = members.leader();
     }
 
     void setAuthentication(boolean isEnabled) throws Exception {
@@ -124,19 +123,9 @@ final class Operator implements AutoCloseable {
         return callAt(member, new Request<>(MaintenanceGrpc.getStatusMethod(), ""));
     }
 
-    private int leader() throws Exception {
-        int[] member = {entry};
-        Waits.until("a member is the leader", () -> {
-            member[0] = members.after(member[0]);
-            StatusResponse status = statusOf(member[0]);
-            return status.getLeader() == status.getHeader().getMemberId();
-        });
-        return member[0];
-    }
-
     /** The member of the programs loses the leadership if it has it, and gets it otherwise. */
     void changeLeader() throws Exception {
-        int leader = leader();
+        int leader = members.leader();
         long next = statusOf(leader == entry ? members.after(entry) : entry)
                 .getHeader()
                 .getMemberId();
@@ -176,7 +165,7 @@ final class Operator implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
+    public void close() {
         disconnect();
         members.close();
     }

@@ -1,15 +1,13 @@
 package dev.binnacle.system.e2e.clients;
 
 import com.google.protobuf.Message;
-import dev.binnacle.etcd.api.AuthGrpc;
+import dev.binnacle.cluster.EtcdClient;
 import dev.binnacle.etcd.refusal.Refusal;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
-import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,23 +22,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /**
- * One connection of plain gRPC, which retries nothing. It administers, fills a member's memory, and shows that a
- * refusal has happened which the real clients hide.
+ * A client that takes requests as text, and reads only when it is told to. It administers, fills a member's memory,
+ * and shows that a refusal has happened which the real clients hide.
  */
-final class PlainClient implements AutoCloseable {
+final class PlainClient extends EtcdClient {
     /** Small, so that an unread response stays in the member. */
     private static final int WINDOW_BYTES = 16 << 10;
 
-    private final ManagedChannel channel;
     private final Map<String, String> headers = new HashMap<>();
 
     PlainClient(int port) {
-        channel = NettyChannelBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
-                .usePlaintext()
-                .disableRetry()
+        super(connectionTo(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), null)
                 .directExecutor()
-                .flowControlWindow(WINDOW_BYTES)
-                .build();
+                .flowControlWindow(WINDOW_BYTES));
     }
 
     PlainClient withHeader(String name, String value) {
@@ -48,10 +42,9 @@ final class PlainClient implements AutoCloseable {
         return this;
     }
 
-    PlainClient logIn(String user) throws Exception {
-        return withHeader(
-                "token",
-                call(AuthGrpc.getAuthenticateMethod(), credentialsOf(user)).getToken());
+    PlainClient logIn(String user) {
+        useToken(tokenOf(user, user, Waits.PATIENCE.toMillis()));
+        return this;
     }
 
     /** Each user's password is its name. */
@@ -86,14 +79,9 @@ final class PlainClient implements AutoCloseable {
     <R> Call<R> open(MethodDescriptor<? extends Message, R> method) {
         Metadata metadata = new Metadata();
         headers.forEach((name, value) -> metadata.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), value));
-        Call<R> call = new Call<>(channel.newCall((MethodDescriptor<Message, R>) method, CallOptions.DEFAULT));
+        Call<R> call = new Call<>(channel().newCall((MethodDescriptor<Message, R>) method, CallOptions.DEFAULT));
         call.call.start(call, metadata);
         return call;
-    }
-
-    @Override
-    public void close() {
-        channel.shutdownNow();
     }
 
     static final class Call<R> extends ClientCall.Listener<R> {
