@@ -7,9 +7,13 @@ import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSna
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricFamilyDescriptor;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
 /**
  * Counts the completed calls for each method and status code. These are a third of a member's series, and the library's
@@ -21,32 +25,29 @@ final class HandledCalls implements Collector {
             .labelNames("grpc_type", "grpc_service", "grpc_method", "grpc_code")
             .build();
 
-    private final List<Series> all = new ArrayList<>(); // guarded by this
-    private boolean isSorted;
-
-    private record Series(Labels labels, LongAdder count) {}
+    // Guarded by this. The labels of a method's series are created at the next scrape, and not during the start.
+    private final Map<Labels, List<LongAdder>> newMethods = new HashMap<>();
+    private final SortedMap<Labels, LongAdder> series = new TreeMap<>();
 
     /** Returns the counts of a further method, by the ordinal of the status code. */
     synchronized List<LongAdder> add(Labels method) {
-        List<LongAdder> counts = new ArrayList<>();
-        for (Status.Code code : Status.Code.values()) {
-            counts.add(new LongAdder());
-            all.add(new Series(method.add("grpc_code", EtcdErrors.goCodeName(code)), counts.getLast()));
-        }
-        isSorted = false;
-        return List.copyOf(counts);
+        List<LongAdder> counts =
+                Stream.of(Status.Code.values()).map(code -> new LongAdder()).toList();
+        newMethods.put(method, counts);
+        return counts;
     }
 
     @Override
     public synchronized CounterSnapshot collect() {
-        if (!isSorted) {
-            all.sort(Comparator.comparing(Series::labels));
-            isSorted = true;
-        }
-        List<CounterDataPointSnapshot> points = new ArrayList<>(all.size());
-        for (Series series : all) {
-            points.add(new CounterDataPointSnapshot(series.count.doubleValue(), series.labels, null, 0));
-        }
+        newMethods.forEach((method, counts) -> {
+            for (Status.Code code : Status.Code.values()) {
+                series.put(method.add("grpc_code", EtcdErrors.goCodeName(code)), counts.get(code.ordinal()));
+            }
+        });
+        newMethods.clear();
+        List<CounterDataPointSnapshot> points = new ArrayList<>(series.size());
+        series.forEach(
+                (labels, count) -> points.add(new CounterDataPointSnapshot(count.doubleValue(), labels, null, 0)));
         return new CounterSnapshot(FAMILY.getMetadata(), points);
     }
 
