@@ -40,7 +40,7 @@ public enum Share {
     /** More would pass the log no sooner, and delay the writes of other clients. They wait in {@link #REQUESTS}. */
     private static final long WRITES_BYTES_MAX = 24L << 20;
 
-    /** A heap of 1 GiB has this reserve, with which another client's put of a megabyte need not wait. */
+    /** A heap of 1 GiB has this reserve, with which another client's put below 1 MiB need not wait. */
     private static final long WRITES_RESERVE_BYTES_MAX = 16L << 20;
 
     /** With its reserve, this keeps the running calls below the length of the member's queues. */
