@@ -114,6 +114,9 @@ final class CallExperiments {
     /** @param preparation the flags of a run of the client before the calls; empty if the stage needs none */
     private record Stage(Setting setting, List<String> preparation, List<Call> calls) {}
 
+    /** The member that gets the calls of a stage. */
+    private record Target(SideBySide.Side side, BenchMember member, Setting setting) {}
+
     private final GoClient client;
     private final SideBySide systems;
     private final long measureNs;
@@ -174,55 +177,60 @@ final class CallExperiments {
 
     /** The first calls of all kinds come before any warm-up, which would also warm the code that they share. */
     private void measure(Stage stage) throws IOException, InterruptedException {
+        List<Target> targets = new ArrayList<>();
         for (SideBySide.Side side : systems.sides()) {
-            prepare(side, stage);
+            targets.add(prepare(side, stage));
         }
         List<Call> calls = selectedCalls(stage);
-        List<LoadResult> firsts = repeatEach(stage.setting, calls, Math.min(FIRST_CALLS_NS, measureNs));
+        List<LoadResult> firsts = repeatEach(targets, calls, Math.min(FIRST_CALLS_NS, measureNs));
         if (isNew && !calls.isEmpty()) {
             isNew = false;
-            repeatEach(stage.setting, calls, NEW_CLUSTER_FACTOR * measureNs / calls.size());
+            repeatEach(targets, calls, NEW_CLUSTER_FACTOR * measureNs / calls.size());
         }
         for (Call call : calls) {
             List<CaseRecorder.Task> measurements = new ArrayList<>();
-            for (SideBySide.Side side : systems.sides()) {
-                CaseRecorder.Load load = (warmUpNs, ns) -> repeat(side, stage.setting, call, ns);
-                side.recorder().noteFirstResult(firsts.removeFirst());
-                side.recorder().warmUp(WINDOW_FACTOR * measureNs, load);
-                measurements.add(() -> side.recorder().recordLoad(stage.setting.caseOf(call), 0, load));
+            for (Target target : targets) {
+                CaseRecorder recorder = target.side.recorder();
+                CaseRecorder.Load load = (warmUpNs, ns) -> repeat(target, call, ns);
+                recorder.noteFirstResult(firsts.removeFirst());
+                recorder.warmUp(WINDOW_FACTOR * measureNs, load);
+                measurements.add(() -> recorder.recordLoad(stage.setting.caseOf(call), 0, load));
             }
             systems.measureInTurns(measurements);
         }
     }
 
-    private void prepare(SideBySide.Side side, Stage stage) throws IOException, InterruptedException {
+    /** The member is chosen first, because a cluster with authentication tells only root who leads. */
+    private Target prepare(SideBySide.Side side, Stage stage) throws IOException, InterruptedException {
+        BenchMember member = stage.setting == Setting.FOLLOWER
+                ? side.cluster().follower()
+                : side.recorder().target();
+        Target target = new Target(side, member, stage.setting);
         if (!stage.preparation.isEmpty()) {
             List<String> flags = new ArrayList<>(stage.preparation);
             flags.add("-objects=" + stage.setting.keyCount);
-            run(side, stage.setting, 0, flags);
+            run(target, 0, flags);
         }
+        return target;
     }
 
-    /** The results of the first call on each side, then those of the second, and so on. */
-    private List<LoadResult> repeatEach(Setting setting, List<Call> calls, long durationNs)
+    /** The results of the first call on each target, then those of the second, and so on. */
+    private List<LoadResult> repeatEach(List<Target> targets, List<Call> calls, long durationNs)
             throws IOException, InterruptedException {
         List<LoadResult> results = new ArrayList<>();
         for (Call call : calls) {
-            for (SideBySide.Side side : systems.sides()) {
-                results.add(repeat(side, setting, call, durationNs));
+            for (Target target : targets) {
+                results.add(repeat(target, call, durationNs));
             }
         }
         return results;
     }
 
-    private List<String> run(SideBySide.Side side, Setting setting, long durationNs, List<String> flags)
+    private List<String> run(Target target, long durationNs, List<String> flags)
             throws IOException, InterruptedException {
-        BenchCluster cluster = side.cluster();
+        BenchCluster cluster = target.side.cluster();
         try {
-            BenchMember member = setting == Setting.FOLLOWER
-                    ? cluster.follower()
-                    : side.recorder().target();
-            return client.run(cluster, List.of(member), durationNs, flags);
+            return client.run(cluster, List.of(target.member), durationNs, flags);
         } catch (IOException e) {
             throw new IOException(
                     cluster.system().name() + " failed with " + flags + ": " + e.getMessage()
@@ -231,8 +239,8 @@ final class CallExperiments {
         }
     }
 
-    private LoadResult repeat(SideBySide.Side side, Setting setting, Call call, long durationNs)
-            throws IOException, InterruptedException {
+    private LoadResult repeat(Target target, Call call, long durationNs) throws IOException, InterruptedException {
+        Setting setting = target.setting;
         List<String> flags = List.of(
                 "-call=" + call.name(),
                 "-workers=" + call.workerCount(),
@@ -240,7 +248,7 @@ final class CallExperiments {
                 "-objects=" + setting.keyCount,
                 "-shuffled=" + (setting == Setting.SHUFFLED),
                 "-login=" + (setting == Setting.LOGIN));
-        return resultOf(run(side, setting, durationNs, flags));
+        return resultOf(run(target, durationNs, flags));
     }
 
     /** The last call may end long after the duration, so the rate is that of the time which has elapsed. */
