@@ -5,6 +5,7 @@ import dev.binnacle.etcd.refusal.Refusal;
 import dev.binnacle.etcd.rpc.EtcdErrors;
 import dev.binnacle.etcd.rpc.UnaryCall;
 import dev.binnacle.etcd.rpc.UnreadResponses;
+import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.Result;
 import dev.binnacle.store.StoreError;
 import dev.binnacle.store.StoreResponse;
@@ -17,9 +18,9 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Decides where a read runs. It begins on the event loop if it looks small, and otherwise in a pool. Both give it only
- * a slice of work and an eighth of the memory for a response. A read that needs more begins again on a thread for large
- * reads, so it delays no small one. Connections take turns, and a read ends when its client has gone.
+ * Decides where a read runs. It begins on the event loop, then again in a pool, and last on a thread for large reads.
+ * The first two give it only a slice of work and an eighth of the memory for a response, so a large read delays no
+ * small one. Connections take turns, and a read ends when its client has gone.
  */
 public final class ReadExecutor implements AutoCloseable, Executor {
     private static final int THREADS = 2;
@@ -28,6 +29,9 @@ public final class ReadExecutor implements AutoCloseable, Executor {
 
     /** In the units of {@link View#metered}: 512 small records. */
     private static final long EVENT_LOOP_WORK_MAX = 1 << 14;
+
+    /** For a read that may be large: a dozen small records, and less than the keys of one of Kubernetes' pages. */
+    private static final int TRIAL_WORK_MAX = 400;
 
     private static final long POOL_WORK_MAX = 1 << 17;
 
@@ -49,16 +53,16 @@ public final class ReadExecutor implements AutoCloseable, Executor {
     }
 
     public void run(RangeQuery query, UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
-        run(isSmall(query), call, reader, next);
+        begin(workOnEventLoop(query), call, reader, next);
     }
 
     public void run(TxnOp.Txn txn, UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
-        run(areSmall(txn.success()) && areSmall(txn.failure()), call, reader, next);
+        begin(Math.min(workOnEventLoop(txn.success()), workOnEventLoop(txn.failure())), call, reader, next);
     }
 
-    private void run(boolean isSmall, UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
-        if (isSmall) {
-            read(EVENT_LOOP_WORK_MAX, call, reader, next);
+    private void begin(long workOnEventLoop, UnaryCall<?> call, ViewReader reader, Consumer<StoreResponse> next) {
+        if (workOnEventLoop > 0) {
+            read(workOnEventLoop, call, reader, next);
         } else {
             pool.run(call, () -> read(POOL_WORK_MAX, call, reader, next));
         }
@@ -76,7 +80,7 @@ public final class ReadExecutor implements AutoCloseable, Executor {
                 call.memory(),
                 limit -> reader.read(view -> limit.apply(view).inParts(spareBytes)));
         long sizeBytes = call.sizeOf(response.result());
-        if (isTooLarge(response) && workMax == EVENT_LOOP_WORK_MAX) {
+        if (isTooLarge(response) && workMax <= EVENT_LOOP_WORK_MAX) {
             pool.run(call, () -> read(POOL_WORK_MAX, call, reader, next));
         } else if (isTooLarge(response) && workMax == POOL_WORK_MAX) {
             readAlone(call, reader, next);
@@ -179,13 +183,22 @@ public final class ReadExecutor implements AutoCloseable, Executor {
         pool.of(this).execute(task);
     }
 
-    private static boolean areSmall(Iterable<TxnOp> operations) {
+    private static long workOnEventLoop(Iterable<TxnOp> operations) {
+        long workMax = EVENT_LOOP_WORK_MAX;
         for (TxnOp operation : operations) {
-            if (operation instanceof RangeQuery query && !isSmall(query)) {
-                return false;
+            if (operation instanceof RangeQuery query) {
+                workMax = Math.min(workMax, workOnEventLoop(query));
             }
         }
-        return true;
+        return workMax;
+    }
+
+    /** At an old revision, counting the keys of a range can take long, and no meter ends that. */
+    private static long workOnEventLoop(RangeQuery query) {
+        if (isSmall(query)) {
+            return EVENT_LOOP_WORK_MAX;
+        }
+        return query.revision() > 0 ? 0 : FixedSizes.choose(TRIAL_WORK_MAX, 0);
     }
 
     private static boolean isSmall(RangeQuery query) {

@@ -21,6 +21,7 @@ import dev.binnacle.etcd.fixture.RawHttp2Client;
 import dev.binnacle.etcd.fixture.SteppedServer;
 import dev.binnacle.etcd.fixture.TestServer;
 import dev.binnacle.etcd.fixture.WatchClient;
+import dev.binnacle.store.FixedSizes;
 import dev.binnacle.store.mvcc.StoreConfig;
 import java.io.IOException;
 import java.net.URI;
@@ -310,7 +311,6 @@ class LargeResponsesTest {
         server.reads.isPaused = true;
         var call = server.call(KVGrpc.getRangeMethod(), ALL);
         server.step(server.reads);
-        server.step(server.reads);
 
         List.of("k1", "k2", "k3").forEach(key -> server.put(key, "new"));
         server.compact();
@@ -326,7 +326,7 @@ class LargeResponsesTest {
         SteppedServer server = new SteppedServer(ServerConfig.ServerLimits.DEFAULT, new StoreConfig(100_000, 300, 0));
         List.of("k1", "k2", "k3").forEach(key -> server.put(key, "old".repeat(100)));
         server.reads.isPaused = true;
-        var call = server.call(KVGrpc.getRangeMethod(), ALL);
+        var call = FixedSizes.whileTiny(() -> server.call(KVGrpc.getRangeMethod(), ALL)); // so it leaves the event loop
 
         List.of("k1", "k2", "k3").forEach(key -> server.put(key, "newer".repeat(100)));
         server.compact();

@@ -18,6 +18,7 @@ import dev.binnacle.store.storage.MemoryBackend;
 import dev.binnacle.store.storage.StorageBackend;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,7 +47,7 @@ class FailedReadTest {
             TokenProvider.simple(Duration.ofDays(1)));
 
     private String outcomeOf(String method, RuntimeException failure) {
-        server.put("k/0", "v");
+        IntStream.range(0, 20).forEach(number -> server.put("k/" + number, "v")); // too many for the event loop
         server.reads.isPaused = true;
         SteppedCall<?, ?> call = switch (method) {
             case "Range" -> server.call(KVGrpc.getRangeMethod(), ALL);

@@ -23,8 +23,11 @@ import org.junit.jupiter.api.Test;
 class ReadExecutorTest {
     private static final RangeRequest ALL = range().build();
 
-    private final SteppedServer server =
-            new SteppedServer(ServerConfig.ServerLimits.DEFAULT, new StoreConfig(8 * 1000));
+    private SteppedServer server = new SteppedServer();
+
+    private void limitResponsesTo8000Bytes() {
+        server = new SteppedServer(ServerConfig.ServerLimits.DEFAULT, new StoreConfig(8 * 1000));
+    }
 
     private static RangeRequest.Builder range() {
         return RangeRequest.newBuilder().setKey(utf8("a")).setRangeEnd(utf8("z"));
@@ -48,31 +51,65 @@ class ReadExecutorTest {
         return server.call(KVGrpc.getTxnMethod(), txn).outcome();
     }
 
+    private void putKeys(int count) {
+        IntStream.range(0, count).forEach(number -> server.put("k" + number, ""));
+    }
+
     @Test
     void one_key_or_a_page_of_up_to_100_does_not_wait_for_the_pool() {
-        assertThat(outcomeWithoutPool(rangeRequest("a").toBuilder())).isEqualTo("OK");
+        putKeys(500);
+        server.put("large", "v".repeat(150_000));
+
+        assertThat(outcomeWithoutPool(rangeRequest("large").toBuilder())).isEqualTo("OK");
         assertThat(outcomeWithoutPool(range().setLimit(1))).isEqualTo("OK");
         assertThat(outcomeWithoutPool(range().setLimit(100))).isEqualTo("OK");
     }
 
     @Test
-    void a_read_that_may_visit_more_keys_stays_off_the_event_loop() {
+    void a_list_of_a_dozen_small_keys_does_not_wait_for_the_pool() {
+        putKeys(12);
+
+        assertThat(outcomeWithoutPool(range())).isEqualTo("OK");
+        assertThat(outcomeWithoutPool(range().setLimit(500))).isEqualTo("OK");
+        assertThat(outcomeWithoutPool(range().setLimit(1).setSortTarget(RangeRequest.SortTarget.CREATE)))
+                .isEqualTo("OK");
+        assertThat(outcomeWithoutPool(ALL, ALL)).isEqualTo("OK");
+    }
+
+    @Test
+    void a_read_that_visits_many_keys_leaves_the_event_loop() {
+        putKeys(500);
+
         assertThat(outcomeWithoutPool(range())).isEqualTo("open");
         assertThat(outcomeWithoutPool(range().setLimit(101))).isEqualTo("open");
         assertThat(outcomeWithoutPool(range().setLimit(1).setSortOrder(RangeRequest.SortOrder.DESCEND)))
                 .isEqualTo("open");
-        assertThat(outcomeWithoutPool(range().setLimit(1).setMinModRevision(2))).isEqualTo("open");
+        assertThat(outcomeWithoutPool(range().setLimit(1).setMinModRevision(999)))
+                .isEqualTo("open");
+    }
+
+    @Test
+    void a_count_at_an_old_revision_stays_off_the_event_loop() {
+        putKeys(2);
+
+        assertThat(outcomeWithoutPool(range().setCountOnly(true))).isEqualTo("OK");
+        assertThat(outcomeWithoutPool(range().setCountOnly(true).setRevision(2)))
+                .isEqualTo("open");
     }
 
     @Test
     void a_transaction_is_small_if_all_its_ranges_are() {
-        assertThat(outcomeWithoutPool(rangeRequest("a"), rangeRequest("b"))).isEqualTo("OK");
+        putKeys(13);
+        RangeRequest page = range().setLimit(100).build();
+
+        assertThat(outcomeWithoutPool(page, rangeRequest("b"))).isEqualTo("OK");
         assertThat(outcomeWithoutPool(ALL, rangeRequest("b"))).isEqualTo("open");
-        assertThat(outcomeWithoutPool(rangeRequest("a"), ALL)).isEqualTo("open");
+        assertThat(outcomeWithoutPool(page, ALL)).isEqualTo("open");
     }
 
     @Test
     void a_response_above_an_eighth_of_the_limit_is_read_alone() {
+        limitResponsesTo8000Bytes();
         server.put("a", "v".repeat(799));
         server.put("b", "v".repeat(800));
         server.largeReads.isPaused = true;
@@ -87,6 +124,7 @@ class ReadExecutorTest {
 
     @Test
     void a_response_above_the_limit_is_refused() {
+        limitResponsesTo8000Bytes();
         server.put("a", "v".repeat(8000));
 
         assertThat(read(ALL).outcome()).contains("its response is too large");
@@ -101,6 +139,7 @@ class ReadExecutorTest {
 
     @Test
     void a_full_pool_refuses_reads() {
+        putKeys(13);
         server.reads.isFull = true;
 
         assertThat(read(ALL).outcome()).isEqualTo(SteppedServer.TOO_MANY_REQUESTS);
@@ -108,6 +147,7 @@ class ReadExecutorTest {
 
     @Test
     void closing_ends_all_pools_and_later_reads_learn_that_the_server_has_stopped() {
+        putKeys(13);
         server.services.close();
 
         assertThat(List.of(server.reads, server.largeReads, server.passwords)).allMatch(SteppedPool::isShutdown);
@@ -116,7 +156,7 @@ class ReadExecutorTest {
 
     @Test
     void a_read_that_needs_more_than_a_slice_leaves_the_event_loop_and_then_the_pool() {
-        IntStream.range(0, 5_000).forEach(number -> server.put("k" + number, ""));
+        putKeys(5_000);
         server.reads.isPaused = true;
         server.largeReads.isPaused = true;
         TxnRequest.Builder txn = TxnRequest.newBuilder();
