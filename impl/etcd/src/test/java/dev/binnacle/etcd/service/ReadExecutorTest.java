@@ -89,6 +89,19 @@ class ReadExecutorTest {
     }
 
     @Test
+    void a_list_that_has_left_the_event_loop_releases_its_memory_if_its_client_goes() {
+        putKeys(500);
+        server.reads.isPaused = true;
+        var call = read(ALL);
+
+        call.cancel();
+        server.resume(server.reads);
+
+        assertThat(call.receivedBytes()).isZero();
+        assertThat(server.reservedBytes()).isZero();
+    }
+
+    @Test
     void a_count_at_an_old_revision_stays_off_the_event_loop() {
         putKeys(2);
 

@@ -47,9 +47,6 @@ final class ShapeRun {
     private static final long KEPT_SECONDS_MAX = 2;
     private static final long WAITED_SECONDS_MAX = ClientMemory.STALL.toSeconds() + 3;
 
-    /** A member may begin a list when it arrives, which is before its client gives it up. */
-    private static final long BEGUN_UNITS_MAX = 400;
-
     /** So many that the list of the other client has to wait for its turn. */
     private static final int OTHER_KEY_COUNT = 20;
 
@@ -174,13 +171,16 @@ final class ShapeRun {
         for (int number = 0; number < OTHER_KEY_COUNT; number++) {
             apply(new TxnOp.Put(utf8("other/" + number).toByteArray(), new byte[0], 0, false, false, false), 1);
         }
-        long listUnits = shape.keyCount() * (1L + shape.valueBytes() / BYTES_PER_UNIT);
+        if (shape.has(Habit.CANCELS)) {
+            all.setRevision(server.member.view().revision()); // such a list still waits when its client gives it up
+        }
         server.reads.isPaused = true;
         for (int number = 0; number < shape.listCount(); number++) {
             server.connection = connections.get(number % connections.size());
             lists.add(server.call(KVGrpc.getRangeMethod(), all.build(), shape.has(Habit.PAUSES) ? 0 : 1));
             lists.get(number).passResponsesTo(response -> {});
-            requestedUnits += shape.has(Habit.CANCELS) ? Math.min(listUnits, BEGUN_UNITS_MAX) : listUnits;
+            requestedUnits +=
+                    shape.has(Habit.CANCELS) ? 1 : shape.keyCount() * (1L + shape.valueBytes() / BYTES_PER_UNIT);
         }
         if (shape.has(Habit.CANCELS)) {
             lists.forEach(SteppedCall::cancel);
