@@ -102,7 +102,7 @@ class ReadExecutorTest {
     }
 
     @Test
-    void a_count_at_an_old_revision_stays_off_the_event_loop() {
+    void a_count_without_a_limit_at_an_old_revision_stays_off_the_event_loop() {
         putKeys(2);
 
         assertThat(outcomeWithoutPool(range().setCountOnly(true))).isEqualTo("OK");
